@@ -6,6 +6,7 @@ final class HeartbeatTimer {
   private final Member me;
   private final Lateness lateness;
   private final NodeTimer timer;
+  private boolean heardLastTime = true;
 
   HeartbeatTimer(Member me) {
     this.me = me;
@@ -15,7 +16,12 @@ final class HeartbeatTimer {
 
   void start() {
     lateness.expect(me.now() + me.settings().heartbeatInterval().toNanos());
-    timer.start(me.settings().heartbeatInterval());
+    // The next beat may come at once, and an excused silence needs a whole interval to end.
+    if (heardLastTime && me.setup().network().remindAtBeat()) {
+      timer.cancel();
+    } else {
+      timer.start(me.settings().heartbeatInterval());
+    }
   }
 
   void cancel() {
@@ -24,6 +30,7 @@ final class HeartbeatTimer {
 
   /** Whether its ring, together with what was heard until then, tells that others are silent. */
   boolean tellsOfSilence(boolean heard) {
+    heardLastTime = heard;
     if (heard) {
       lateness.heard();
       return false;

@@ -336,7 +336,9 @@ final class Member {
   // ---- messages
 
   void send(String to, RaftMessage message) {
-    if (answeringBundled) {
+    if (answeringBundled && message instanceof RaftMessage.AppendAccepted) {
+      sendWithBeat(to, message);
+    } else if (answeringBundled) {
       sendSoon(to, message);
     } else {
       setup.network().toMember(to, identity.signed(message));
@@ -346,6 +348,11 @@ final class Member {
   /** The same for what may wait a little for its like. */
   void sendSoon(String to, RaftMessage message) {
     setup.network().toMemberSoon(to, identity.signed(message));
+  }
+
+  /** The same for a mere sign of life. */
+  void sendWithBeat(String to, RaftMessage message) {
+    setup.network().toMemberWithBeat(to, identity.signed(message));
   }
 
   /** What is sent from now on answers a message that came in a bundle, or does not any more. */

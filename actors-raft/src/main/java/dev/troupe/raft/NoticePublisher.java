@@ -1,6 +1,7 @@
 package dev.troupe.raft;
 
 import dev.troupe.raft.RaftStatus.RoleName;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
@@ -11,12 +12,18 @@ final class NoticePublisher implements RaftObserver {
   private final ActorSystem<?> system;
   private final String group;
   private final Runnable onStopped;
+  private final Runnable onCommit;
   private Configuration configuration = Configuration.NONE;
 
   /**
    * @param onStopped to be run when the member has stopped for good
    */
   NoticePublisher(ActorSystem<?> system, String group, Runnable onStopped) {
+    this(system, group, onStopped, () -> {});
+  }
+
+  NoticePublisher(ActorSystem<?> system, String group, Runnable onStopped, Runnable onCommit) {
+    this.onCommit = onCommit;
     this.system = system;
     this.group = group;
     this.onStopped = onStopped;
@@ -40,7 +47,15 @@ final class NoticePublisher implements RaftObserver {
       SnapshotMeta snapshot = state.snapshot();
       publish(
           new RaftNotice.SnapshotTaken(group, member, snapshot.index(), snapshot.size(), received));
+      if (received) {
+        onCommit.run();
+      }
     }
+  }
+
+  @Override
+  public void committed(String member, long firstIndex, List<Entry> entries) {
+    onCommit.run();
   }
 
   @Override

@@ -29,6 +29,7 @@ final class PekkoHub implements HeartbeatHub.Links {
   private final ActorRefResolver resolver;
   private final Optional<Lanes> lanes;
   private final ActorRef<HeartbeatHub.Command> hub;
+  private final ActorRef<SharedBeat.Command> beat;
   private final Map<String, ActorRef<HeartbeatHub.Command>> peers = new ConcurrentHashMap<>();
   private final Map<String, ActorRef<RaftNode.Command>> members = new ConcurrentHashMap<>();
   private final AtomicInteger groups = new AtomicInteger();
@@ -54,6 +55,11 @@ final class PekkoHub implements HeartbeatHub.Links {
         system.systemActorOf(
             HeartbeatHub.create(this, settings, heartbeatInterval),
             NAME,
+            DispatcherSelector.fromConfig(Raft.DISPATCHER));
+    this.beat =
+        system.systemActorOf(
+            SharedBeat.create(this, heartbeatInterval),
+            "shared-raft-beat",
             DispatcherSelector.fromConfig(Raft.DISPATCHER));
     lanes.ifPresent(ours -> ours.register(NAME, hub.unsafeUpcast()));
   }
@@ -81,6 +87,15 @@ final class PekkoHub implements HeartbeatHub.Links {
   /** There are enough groups for it to be of use. */
   boolean isOn() {
     return groups.get() >= settings.fromGroups();
+  }
+
+  boolean knows(String group) {
+    return members.containsKey(group);
+  }
+
+  /** Serves the members while {@link #isOn} is false. */
+  ActorRef<SharedBeat.Command> beat() {
+    return beat;
   }
 
   void send(String address, String group, RaftMessage message) {

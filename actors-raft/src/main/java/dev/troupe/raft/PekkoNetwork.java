@@ -229,6 +229,25 @@ final class PekkoNetwork implements RaftNetwork {
   }
 
   @Override
+  public void toMemberWithBeat(String node, Object message) {
+    String address = known.get(node);
+    if (!hub.isOn() && address != null && message instanceof RaftMessage beat) {
+      hub.beat().tell(new SharedBeat.Carry(address, group, beat));
+    } else {
+      toMemberSoon(node, message);
+    }
+  }
+
+  @Override
+  public boolean remindAtBeat() {
+    boolean shares = !hub.isOn() && hub.knows(group);
+    if (shares) {
+      hub.beat().tell(new SharedBeat.Remind(group));
+    }
+    return shares;
+  }
+
+  @Override
   public void toClient(String node, Object message) {
     if (!byLane(node, clientName(), message)) {
       tell(client(node), message);

@@ -75,6 +75,7 @@ public final class Raft implements Extension {
 
   private final Map<String, RemoteGroup> remote = new ConcurrentHashMap<>();
   private final Map<String, MovableMember> movable = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<Void>> nextCommits = new ConcurrentHashMap<>();
 
   /** The groups whose member has stopped for good. */
   private final Set<String> stopped = new ConcurrentSkipListSet<>();
@@ -275,8 +276,27 @@ public final class Raft implements Extension {
         spec.stateMachine(),
         spec.quickMachine(),
         client,
-        new NoticePublisher(system, spec.group(), () -> stopped.add(spec.group())),
+        new NoticePublisher(
+            system, spec.group(), () -> stopped.add(spec.group()), () -> onCommit(spec.group())),
         budget.join());
+  }
+
+  /**
+   * Completes on the member's thread when this node learns of the group's next commit; at once if
+   * the node has no member that could tell.
+   */
+  @InternalApi
+  public CompletionStage<Void> nextCommit(String group) {
+    return groups.containsKey(group)
+        ? nextCommits.computeIfAbsent(group, none -> new CompletableFuture<>())
+        : CompletableFuture.completedFuture(null);
+  }
+
+  private void onCommit(String group) {
+    CompletableFuture<Void> awaited = nextCommits.remove(group);
+    if (awaited != null) {
+      awaited.complete(null);
+    }
   }
 
   Optional<Lanes> lanes() {

@@ -23,6 +23,25 @@ public interface RaftNetwork {
   }
 
   /**
+   * The same for the heartbeat to a follower that lacks nothing, and for its answer. The answer may
+   * wait for a few heartbeat intervals.
+   */
+  @InternalApi
+  default void toMemberWithBeat(String node, Object message) {
+    toMemberSoon(node, message);
+  }
+
+  /**
+   * Rings this member's heartbeat timer once, together with those of the node's other leaders.
+   *
+   * @return false if the member needs a timer of its own
+   */
+  @InternalApi
+  default boolean remindAtBeat() {
+    return false;
+  }
+
+  /**
    * The node has so many groups that what they send to {@link #toMemberSoon} does travel together.
    */
   default boolean gathers() {

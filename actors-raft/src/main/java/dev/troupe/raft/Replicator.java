@@ -181,9 +181,25 @@ final class Replicator {
         case SNAPSHOT -> follower.transfer.onHeartbeat();
         case REPLICATE -> follower.forgetIfRestored(mostHeld());
       }
-      me.sendSoon(follower.peer, message(follower, vouchedFor(follower), Entries.NONE));
+      AppendEntries heartbeat = message(follower, vouchedFor(follower), Entries.NONE);
+      if (mayAnswerLate(follower)) {
+        me.sendWithBeat(follower.peer, heartbeat);
+      } else {
+        me.sendSoon(follower.peer, heartbeat);
+      }
       replicate(follower);
     }
+  }
+
+  /** No entry, read or lease waits for its answer, and this leader is far from stepping down. */
+  private boolean mayAnswerLate(Progress follower) {
+    long silenceAtNextBeat =
+        me.now() - follower.lastAck + me.settings().heartbeatInterval().toNanos();
+    return follower.mode == Progress.Mode.REPLICATE
+        && follower.matchIndex == me.log().lastIndex()
+        && !reads.isConfirming()
+        && !me.settings().reads().lease()
+        && silenceAtNextBeat < me.settings().electionTimeoutMax().toNanos() / 2;
   }
 
   /**

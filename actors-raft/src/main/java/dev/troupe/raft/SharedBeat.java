@@ -1,0 +1,137 @@
+package dev.troupe.raft;
+
+import dev.troupe.raft.HeartbeatHub.Beat;
+import dev.troupe.raft.HeartbeatHub.Bundle;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * The heartbeat timer of all leaders on a node with few groups. At each beat a peer gets one
+ * message, with the heartbeats for its idle followers and the answers to its own. The peer's {@link
+ * HeartbeatHub} opens it.
+ */
+final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
+
+  /** Answers wait up to so many beats for a heartbeat that goes their way. */
+  private static final int ANSWER_BEATS = 3;
+
+  sealed interface Command {}
+
+  /** This group's leader has handed over its heartbeats, and waits for the next beat. */
+  record Remind(String group) implements Command {}
+
+  /** A heartbeat or an answer. It replaces the one of its group that still waits. */
+  record Carry(String peer, String group, RaftMessage message) implements Command {}
+
+  private enum Signal implements Command {
+    BEAT,
+    FLUSH
+  }
+
+  private static final class Outbox {
+    final Map<String, Beat> byGroup = new LinkedHashMap<>();
+    int beatsLeft = ANSWER_BEATS;
+  }
+
+  private final TimerScheduler<Command> timers;
+  private final HeartbeatHub.Links links;
+  private final Duration interval;
+  private final Set<String> leaders = new LinkedHashSet<>();
+  private final Map<String, Outbox> byPeer = new LinkedHashMap<>();
+  private boolean flushScheduled;
+
+  private SharedBeat(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      HeartbeatHub.Links links,
+      Duration interval) {
+    super(context);
+    this.timers = timers;
+    this.links = links;
+    this.interval = interval;
+  }
+
+  static Behavior<Command> create(HeartbeatHub.Links links, Duration interval) {
+    Behavior<Command> beat =
+        Behaviors.setup(
+            context ->
+                Behaviors.withTimers(timers -> new SharedBeat(context, timers, links, interval)));
+    // A restart would forget the leaders that wait.
+    return Behaviors.supervise(beat).onFailure(SupervisorStrategy.resume());
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Carry.class, this::onCarry)
+        .onMessage(Remind.class, this::onRemind)
+        .onMessageEquals(Signal.BEAT, this::onBeat)
+        .onMessageEquals(Signal.FLUSH, this::onFlush)
+        .build();
+  }
+
+  private Behavior<Command> onRemind(Remind remind) {
+    leaders.add(remind.group());
+    return keepBeating();
+  }
+
+  private Behavior<Command> onCarry(Carry carry) {
+    Outbox outbox = byPeer.computeIfAbsent(carry.peer(), none -> new Outbox());
+    outbox.byGroup.put(carry.group(), new Beat(carry.group(), carry.message()));
+    if (carry.message() instanceof RaftMessage.AppendEntries) {
+      outbox.beatsLeft = 0;
+      scheduleFlush();
+    }
+    return keepBeating();
+  }
+
+  /** Members share this thread, so the other leaders' heartbeats are in the mailbox already. */
+  private void scheduleFlush() {
+    if (!flushScheduled) {
+      flushScheduled = true;
+      getContext().getSelf().tell(Signal.FLUSH);
+    }
+  }
+
+  private Behavior<Command> keepBeating() {
+    if (!timers.isTimerActive(Signal.BEAT)) {
+      timers.startTimerWithFixedDelay(Signal.BEAT, interval);
+    }
+    return this;
+  }
+
+  private Behavior<Command> onBeat() {
+    if (leaders.isEmpty() && byPeer.isEmpty()) {
+      timers.cancel(Signal.BEAT);
+    }
+    leaders.forEach(group -> links.toMember(group, RaftNode.Timeout.HEARTBEAT));
+    leaders.clear();
+    byPeer.values().forEach(outbox -> outbox.beatsLeft--);
+    return sendDue();
+  }
+
+  private Behavior<Command> onFlush() {
+    flushScheduled = false;
+    return sendDue();
+  }
+
+  private Behavior<Command> sendDue() {
+    for (String peer : List.copyOf(byPeer.keySet())) {
+      if (byPeer.get(peer).beatsLeft <= 0) {
+        links.toPeer(peer, new Bundle(List.copyOf(byPeer.remove(peer).byGroup.values())));
+      }
+    }
+    return this;
+  }
+}

@@ -1,0 +1,39 @@
+package dev.troupe.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
+import org.junit.jupiter.api.Test;
+
+class SharedBeatTest implements HeartbeatHub.Links {
+
+  private static final RaftMessage HEARTBEAT =
+      new RaftMessage.AppendEntries("n1", 1, 0, 0, Entries.NONE, 0, 0);
+  private static final RaftMessage ANSWER = new RaftMessage.AppendAccepted("n1", 1, 0, 0);
+
+  private final List<String> sent = new ArrayList<>();
+
+  @Override
+  public void toPeer(String peer, HeartbeatHub.Bundle bundle) {
+    sent.add(peer + bundle.beats().stream().map(HeartbeatHub.Beat::group).toList());
+  }
+
+  @Override
+  public void toMember(String group, RaftNode.Command message) {}
+
+  @Test
+  void heartbeatsShareOneMessageAndTakeTheAnswersForTheirPeerAlong() {
+    var beat = BehaviorTestKit.create(SharedBeat.create(this, Duration.ofMillis(100)));
+    beat.run(new SharedBeat.Carry("n2", "a", ANSWER));
+    beat.run(new SharedBeat.Carry("n2", "a", ANSWER));
+    beat.run(new SharedBeat.Carry("n3", "b", ANSWER));
+    beat.run(new SharedBeat.Carry("n2", "c", HEARTBEAT));
+    beat.run(new SharedBeat.Carry("n2", "d", HEARTBEAT));
+    beat.runOne();
+
+    assertThat(sent).containsExactly("n2[a, c, d]");
+  }
+}
