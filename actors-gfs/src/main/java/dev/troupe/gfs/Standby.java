@@ -1,6 +1,8 @@
 package dev.troupe.gfs;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -44,16 +46,24 @@ public final class Standby {
     INSTANCE
   }
 
+  private enum Grown implements Command {
+    INSTANCE
+  }
+
   /** Before a journal that has failed is asked again. */
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  /** Between looks at a log that stands still. Each costs the voters a round of messages. */
+  /** The least pause after a look that found nothing. Each costs the voters a round. */
   static final int IDLE_TICKS = 4;
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final Duration interval;
   private final Supplier<MasterState> first;
+  private final Supplier<CompletionStage<Void>> nextWrite;
+
+  /** Taken before each read, so that no write falls between the read and the wait. */
+  private CompletableFuture<Void> grown;
 
   /** Null until a checkpoint is loaded. */
   private LogPosition position;
@@ -67,30 +77,57 @@ public final class Standby {
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       Duration interval,
-      Supplier<MasterState> first) {
+      Supplier<MasterState> first,
+      Supplier<CompletionStage<Void>> nextWrite) {
     this.context = context;
     this.timers = timers;
     this.interval = interval;
     this.first = first;
+    this.nextWrite = nextWrite;
   }
 
   /** To be spawned once on a node, and given to each of its masters. */
   public static Behavior<Command> create(GfsSettings settings, RandomGenerator random) {
-    return create(settings, () -> MasterState.begin(random));
+    return create(settings, random, Standby::untold);
+  }
+
+  /**
+   * The same for a journal that tells of writes.
+   *
+   * @param nextWrite gives a stage that completes when the log may have grown
+   */
+  public static Behavior<Command> create(
+      GfsSettings settings, RandomGenerator random, Supplier<CompletionStage<Void>> nextWrite) {
+    return following(settings, () -> MasterState.begin(random), nextWrite);
   }
 
   /**
    * @param first the state before the first event
    */
   static Behavior<Command> create(GfsSettings settings, Supplier<MasterState> first) {
+    return following(settings, first, Standby::untold);
+  }
+
+  private static Behavior<Command> following(
+      GfsSettings settings,
+      Supplier<MasterState> first,
+      Supplier<CompletionStage<Void>> nextWrite) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new Standby(context, timers, settings.master().tick(), first).reading()));
+                timers ->
+                    new Standby(context, timers, settings.master().tick(), first, nextWrite)
+                        .reading()));
+  }
+
+  /** For a journal that tells of no writes, so that the standby has to poll. */
+  private static CompletionStage<Void> untold() {
+    return CompletableFuture.completedFuture(null);
   }
 
   private Behavior<Command> reading() {
     timers.cancelAll();
+    grown = nextWrite.get().toCompletableFuture();
     context.watch(
         context.spawnAnonymous(
             position == null
@@ -148,13 +185,24 @@ public final class Standby {
   private Behavior<Command> waiting(Duration pause) {
     timers.startSingleTimer(Look.INSTANCE, pause);
     return notReading()
-        .onMessageEquals(Look.INSTANCE, this::reading)
+        .onMessageEquals(Look.INSTANCE, () -> failing || grown.isDone() ? reading() : upToDate())
+        .onAnyMessage(late -> Behaviors.same())
+        .build();
+  }
+
+  private Behavior<Command> upToDate() {
+    context.pipeToSelf(grown, (done, failure) -> Grown.INSTANCE);
+    return notReading()
+        .onMessageEquals(Grown.INSTANCE, this::reading)
         .onAnyMessage(late -> Behaviors.same())
         .build();
   }
 
   private Behavior<Command> resting() {
-    return notReading().onMessage(Written.class, this::onWritten).build();
+    return notReading()
+        .onMessage(Written.class, this::onWritten)
+        .onMessageEquals(Grown.INSTANCE, Behaviors::same)
+        .build();
   }
 
   private Behavior<Command> onWritten(Written written) {

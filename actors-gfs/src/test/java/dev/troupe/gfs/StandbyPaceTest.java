@@ -11,6 +11,7 @@ import dev.troupe.testkit.sim.SimNodeContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -26,6 +27,7 @@ class StandbyPaceTest {
   private final Sim sim = Sim.seeded(1);
   private final List<LogPosition> reads = new ArrayList<>();
   private int folders;
+  private CompletableFuture<Void> nextWrite = CompletableFuture.completedFuture(null);
 
   StandbyPaceTest() {
     sim.node("node", this::masterAndStandby);
@@ -39,7 +41,8 @@ class StandbyPaceTest {
         context -> {
           ActorRef<MasterCommand> master =
               context.spawn(Master.create(SETTINGS, network, network, world.random()), "master");
-          Behavior<Standby.Command> standby = Standby.create(SETTINGS, world.random());
+          Behavior<Standby.Command> standby =
+              Standby.create(SETTINGS, world.random(), () -> nextWrite);
           context.spawn(
               Behaviors.monitor(Standby.Command.class, context.getSelf().narrow(), standby),
               "standby");
@@ -47,6 +50,8 @@ class StandbyPaceTest {
               message -> {
                 if (message instanceof MakeFolder request) {
                   master.tell(new MasterCommand.Heard(request));
+                } else if (message instanceof CompletableFuture<?> written) {
+                  written.complete(null);
                 } else if (message instanceof Standby.Read read) {
                   reads.add(read.position());
                 }
@@ -70,6 +75,22 @@ class StandbyPaceTest {
     sim.runFor(TICK.multipliedBy(40));
 
     assertThat(reads).hasSizeBetween(9, 10);
+  }
+
+  @Test
+  void aLogThatTellsOfWritesIsReadOnlyAfterOne() {
+    CompletableFuture<Void> written = new CompletableFuture<>();
+    nextWrite = written;
+    sim.runFor(TICK.multipliedBy(10));
+    reads.clear();
+    makeFolder();
+    sim.runFor(TICK.multipliedBy(40));
+    assertThat(reads).isEmpty();
+
+    nextWrite = new CompletableFuture<>();
+    sim.node("node").tell(written);
+    sim.runFor(TICK.multipliedBy(40));
+    assertThat(reads).hasSize(1);
   }
 
   @Test
