@@ -189,9 +189,7 @@ final class Machine {
   /** What the node says of itself; missing if it does not answer in time. */
   CompletableFuture<JsonNode> status() {
     URI uri = URI.create("http://%s:%d/status".formatted(address, HTTP_PORT));
-    // The switch forwards to loopback, where the node refuses any other name.
-    HttpRequest request =
-        HttpRequest.newBuilder(uri).header("Host", "localhost").timeout(STATUS_LIMIT).build();
+    HttpRequest request = HttpRequest.newBuilder(uri).timeout(STATUS_LIMIT).build();
     return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
         .handle((answer, failure) -> failure == null ? read(answer.body()) : NO_ANSWER);
   }

@@ -5,7 +5,6 @@ import dev.troupe.app.metrics.Meters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.NodePort;
-import dev.troupe.app.ops.Ports;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Once;
@@ -18,7 +17,6 @@ import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.net.tls.PemFiles;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.netty.util.NetUtil;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -99,13 +97,9 @@ final class WebHdfsPort {
     if (!opens(config, settings)) {
       return Optional.empty();
     }
-    String scheme = certificate(config, settings).isPresent() ? "https://" : "http://";
-    String host =
-        settings.host().isLoopbackAddress()
-            ? NetUtil.toAddressString(settings.host())
-            : settings.host().isAnyLocalAddress() ? node.self().host() : settings.access().host();
+    var http = settings.http().with(settings.access().showing(certificate(config, settings)));
     return Optional.ofNullable(node.ports().get(NodePort.WEBHDFS))
-        .map(port -> URI.create(scheme + Ports.inAddress(host) + ":" + port));
+        .map(port -> http.url(node.self().host(), port));
   }
 
   static List<String> announcements(Config config, NodeSettings node) {

@@ -3,6 +3,9 @@ package dev.troupe.net.http;
 import com.typesafe.config.Config;
 import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.port.PortAccess;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.net.URI;
 import java.time.Duration;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -30,6 +33,18 @@ public record HttpPortSettings(
 
   public HttpPortSettings with(PortAccess other) {
     return new HttpPortSettings(other, requestWait, crowdedWait, stallTimeout);
+  }
+
+  /** Where clients find the port. If it listens at all addresses, that is at the node's host. */
+  public URI url(String nodeHost, int port) {
+    InetAddress address = access.address();
+    String host =
+        address.isLoopbackAddress()
+            ? NetUtil.toAddressString(address)
+            : address.isAnyLocalAddress() ? nodeHost : access.host();
+    boolean bare = host.contains(":") && !host.startsWith("[");
+    return URI.create(
+        (isEncrypted() ? "https://" : "http://") + (bare ? "[" + host + "]" : host) + ":" + port);
   }
 
   /** A port with a certificate speaks only HTTPS, also to its own machine. */
