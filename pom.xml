@@ -35,6 +35,7 @@
     <module>actors-gfs/sim</module>
     <module>actors-gfs/cluster</module>
     <module>actors-gfs/webhdfs</module>
+    <module>actors-gfs/s3</module>
     <module>actors-mapreduce</module>
     <module>actors-mapreduce/sim</module>
     <module>actors-mapreduce/cluster</module>
@@ -74,7 +75,7 @@
     <scala.binary.version>2.13</scala.binary.version>
     <pekko.version>1.7.0</pekko.version>             <!-- actors, cluster, persistence, streams -->
     <pekko-discovery.version>1.2.1</pekko-discovery.version> <!-- seeds by DNS; the newest that our builds can get. cluster-app keeps it off the class path -->
-    <pekko-http.version>1.3.0</pekko-http.version>   <!-- status and health of a node; WebHDFS -->
+    <pekko-http.version>1.3.0</pekko-http.version>   <!-- status and health of a node; WebHDFS and S3 -->
     <kryo.version>5.6.2</kryo.version>               <!-- messages to bytes -->
     <rocksdb.version>11.8.1</rocksdb.version>        <!-- the journal's tables behind its write-ahead log -->
     <netty.version>4.2.20.Final</netty.version>      <!-- sockets of the client protocols -->
@@ -131,6 +132,7 @@
     <pekko-projection.version>1.0.0</pekko-projection.version> <!-- a real user of eventsBySlices; the oldest, which demands most of a read journal -->
     <jsch.version>0.1.55</jsch.version>              <!-- a real SFTP client that knows no ed25519; its last release -->
     <lucene.version>9.12.3</lucene.version>          <!-- a real user of java.nio.file; the last line for Java 17 -->
+    <aws-sdk.version>2.59.7</aws-sdk.version>        <!-- a real S3 client -->
     <hadoop.version>3.5.0</hadoop.version>           <!-- a real WebHDFS client, its contract tests, and HDFS to compare with -->
     <jetty-util.version>9.4.58.v20250814</jetty-util.version> <!-- those tests log through it; of Hadoop's release -->
     <reload4j.version>1.2.22</reload4j.version>      <!-- likewise -->
@@ -350,6 +352,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>actors-gfs-webhdfs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-gfs-s3</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -759,6 +766,18 @@
         <groupId>org.apache.lucene</groupId>
         <artifactId>lucene-core</artifactId>
         <version>${lucene.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <!-- Only the asynchronous client needs it, and it is built for another Netty. -->
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.hadoop</groupId>

@@ -25,6 +25,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -101,9 +102,15 @@ public final class ObjectClient implements ObjectStore {
     if (file.kind() == FileKind.FOLDER) {
       return Source.empty();
     }
+    return gfs.read(file, offset, length).via(keeping(object));
+  }
+
+  @Override
+  public Flow<ByteString, ByteString, NotUsed> keeping(StoredObject object) {
+    FileStatus file = object.file();
     Runnable keep =
         () -> ask(file.path(), (self, id) -> new GfsMessage.KeepFile(self, id, file.fileId()));
-    return gfs.read(file, offset, length)
+    return Flow.of(ByteString.class)
         .watchTermination(
             (none, end) -> {
               Cancellable timer =

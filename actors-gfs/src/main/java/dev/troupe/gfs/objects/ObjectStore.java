@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -36,6 +37,9 @@ public interface ObjectStore {
    * For a small one {@link dev.troupe.gfs.Gfs#readAt} is cheaper.
    */
   Source<ByteString, NotUsed> read(StoredObject object, long offset, long length);
+
+  /** Keeps the chunks in the same way for a caller that reads the file by itself. */
+  Flow<ByteString, ByteString, NotUsed> keeping(StoredObject object);
 
   /**
    * Writes an object, which appears whole and with its metadata, or not at all.

@@ -6,22 +6,19 @@ import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.PieceSize;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.transfer.Transfers;
+import dev.troupe.gfs.transfer.Transfers.Transfer;
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
-import dev.troupe.gfs.webhdfs.Transfers.Transfer;
-import java.io.EOFException;
+import dev.troupe.net.http.Bodies;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
-import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.japi.Pair;
-import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -31,8 +28,6 @@ import org.apache.pekko.util.ByteString;
  * node, and the second, marked by {@code data=true}, carries the bytes there.
  */
 final class DataOperations {
-
-  private record Range(long offset, int length) {}
 
   private final Call call;
   private final Request request;
@@ -65,32 +60,14 @@ final class DataOperations {
       return completedFuture(Responses.empty());
     }
     Transfer transfer = transfers.begin();
-    return Responses.bytes(
-        length, read(file, offset, offset + length, transfer), transfer::end, call.system());
-  }
-
-  /** Pieces end at multiples of their size, so that no block is checked twice. */
-  private Source<ByteString, ?> read(FileStatus file, long begin, long end, Transfer transfer) {
-    return Source.<Long, Range>unfold(
-            begin,
-            at -> {
-              if (at == end) {
-                return Optional.empty();
-              }
-              int most = transfer.pieceBytes();
-              int length = (int) (end - at <= most ? end - at : most - at % most);
-              return Optional.of(Pair.create(at + length, new Range(at, length)));
-            })
-        .mapAsync(1, range -> gfs.readAt(file, range.offset(), range.length()));
+    Source<ByteString, ?> bytes = transfer.read(gfs, file, offset, offset + length);
+    return Bodies.streamed(
+        ContentTypes.APPLICATION_OCTET_STREAM, length, bytes, transfer::end, call.system());
   }
 
   private CompletionStage<FileStatus> write(
       HttpEntity body, Sink<ByteString, CompletionStage<FileStatus>> file) {
-    return transfers.run(
-        transfer -> {
-          Attributes pieces = Attributes.apply(new PieceSize(transfer::pieceBytes));
-          return whole(body).runWith(file.addAttributes(pieces), call.system());
-        });
+    return transfers.write(Bodies.whole(body, Kind.BAD_ARGUMENT::because), file);
   }
 
   CompletionStage<HttpResponse> checksum(Lookup at) {
@@ -100,7 +77,7 @@ final class DataOperations {
     }
     var sum = Sink.fold(new FileChecksum(file.chunkSize()), FileChecksum::add);
     return transfers
-        .run(transfer -> read(file, 0, file.length(), transfer).runWith(sum, call.system()))
+        .run(transfer -> transfer.read(gfs, file, 0, file.length()).runWith(sum, call.system()))
         .thenApply(all -> Responses.json("FileChecksum", all.json()));
   }
 
@@ -186,38 +163,5 @@ final class DataOperations {
                   });
     }
     return checked.thenCompose(all -> transfers.copy(() -> gfs.concat(at.path(), sources)));
-  }
-
-  /**
-   * Fails unless the body ends as its framing says. Pekko may end it without an error when the
-   * connection closes, and a part must not be published as the file.
-   */
-  private static Source<ByteString, ?> whole(HttpEntity body) {
-    AtomicLong lacking = new AtomicLong(body.getContentLengthOption().orElse(1));
-    Source<ByteString, ?> bytes =
-        body instanceof HttpEntity.Chunked chunked
-            ? chunked
-                .getChunks()
-                .map(
-                    chunk -> {
-                      lacking.set(chunk.isLastChunk() ? 0 : 1);
-                      return chunk.data();
-                    })
-            : body.getDataBytes()
-                .map(
-                    part -> {
-                      lacking.addAndGet(-part.size());
-                      return part;
-                    });
-    return bytes
-        .concatLazy(
-            Source.<ByteString, NotUsed>lazySource(
-                () ->
-                    lacking.get() == 0
-                        ? Source.empty()
-                        : Source.failed(new EOFException("it ends early"))))
-        .mapError(
-            Exception.class,
-            broken -> Kind.BAD_ARGUMENT.because("the body is broken: " + broken.getMessage()));
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.gfs.webhdfs;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.transfer.Transfers;
 import dev.troupe.net.http.HttpConnection;
 import dev.troupe.net.http.HttpProtocol;
 import dev.troupe.net.users.Users;
@@ -32,7 +33,8 @@ final class Operations implements HttpProtocol {
     this.setup = setup;
     this.settings = setup.settings();
     this.admission = new Admission(settings, Users.get(system), setup.nodes());
-    this.transfers = new Transfers(system, settings);
+    this.transfers =
+        new Transfers(system, settings.transfers(), RemoteException.Kind.BUSY::because);
   }
 
   int transfers() {

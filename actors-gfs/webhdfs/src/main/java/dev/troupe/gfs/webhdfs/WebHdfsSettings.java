@@ -2,22 +2,18 @@ package dev.troupe.gfs.webhdfs;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.ClientSettings;
-import dev.troupe.gfs.GfsLimits;
+import dev.troupe.gfs.transfer.TransferSettings;
 import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.http.HttpPortSettings;
 import dev.troupe.net.port.PortAccess;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
  * {@code troupe.webhdfs}, read once and checked; {@code reference.conf} says what each key means.
- *
- * @param client for the port's own client of GFS, whose small windows bound a transfer's memory
  */
 @InternalApi
 public record WebHdfsSettings(
@@ -28,17 +24,10 @@ public record WebHdfsSettings(
     Optional<Path> clientCa,
     boolean checkPermissions,
     boolean redirectToOthers,
-    int maxTransfers,
-    Duration transferWait,
-    ClientSettings client) {
+    TransferSettings transfers) {
 
   /** Where these settings are. */
   public static final String SECTION = "troupe.webhdfs";
-
-  private static final String WINDOWS = "troupe.gfs.client { read-ahead = 1, write-window = 2 }";
-
-  /** One piece on its way from or to a chunkserver, and one that is filled or sent. */
-  private static final long TRANSFER_BYTES = 2L * GfsLimits.PIECE;
 
   /**
    * Reads an application's configuration, and the token's file.
@@ -58,11 +47,7 @@ public record WebHdfsSettings(
             config.file("client-ca"),
             application.getBoolean(SECTION + ".check-permissions"),
             application.getBoolean(SECTION + ".redirect-to-others"),
-            config.text("max-transfers").equals("auto")
-                ? (int) Math.max(8, Runtime.getRuntime().maxMemory() / 16 / TRANSFER_BYTES)
-                : config.count("max-transfers", 1, 100_000),
-            config.timer("transfer-wait"),
-            ClientSettings.of(ConfigFactory.parseString(WINDOWS).withFallback(application)));
+            TransferSettings.of(application, SECTION));
     http.access().demandBeyondLoopback(settings.authenticates(), "token-file or client-ca");
     return settings;
   }
@@ -71,13 +56,14 @@ public record WebHdfsSettings(
     return http.access();
   }
 
-  int maxConnections() {
-    return access().maxConnections();
+  /** For the port's own client of GFS. */
+  public ClientSettings client() {
+    return transfers.client();
   }
 
   /** What the transfers of an open port may take. */
   public long heapBytes() {
-    return maxTransfers * TRANSFER_BYTES;
+    return transfers.heapBytes();
   }
 
   /** Whether each client must log in. */

@@ -1,10 +1,13 @@
-package dev.troupe.gfs.webhdfs;
+package dev.troupe.gfs.transfer;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsLimits;
-import dev.troupe.gfs.webhdfs.RemoteException.Kind;
+import dev.troupe.gfs.PieceSize;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,16 +16,25 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.Attributes;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 
 /**
  * Shares a port's memory among the files that it reads and writes. Up to {@code max-transfers} move
  * whole pieces, and the others a block at a time. None waits for another client, who may be idle or
  * need a second file to finish its first.
  */
-final class Transfers {
+@InternalApi
+public final class Transfers {
+
+  private record Range(long offset, int length) {}
 
   /** One read or write, which holds two of its pieces at a time. */
-  final class Transfer {
+  public final class Transfer {
     private boolean fullSize;
     private boolean ended;
 
@@ -37,7 +49,22 @@ final class Transfers {
       }
     }
 
-    void end() {
+    /** Pieces end at multiples of their size, so that no block is checked twice. */
+    public Source<ByteString, ?> read(Gfs gfs, FileStatus file, long begin, long end) {
+      return Source.<Long, Range>unfold(
+              begin,
+              at -> {
+                if (at == end) {
+                  return Optional.empty();
+                }
+                int most = pieceBytes();
+                int length = (int) (end - at <= most ? end - at : most - at % most);
+                return Optional.of(Pair.create(at + length, new Range(at, length)));
+              })
+          .mapAsync(1, range -> gfs.readAt(file, range.offset(), range.length()));
+    }
+
+    public void end() {
       synchronized (Transfers.this) {
         ended = true;
         running--;
@@ -47,7 +74,8 @@ final class Transfers {
   }
 
   private final ActorSystem<?> system;
-  private final WebHdfsSettings settings;
+  private final TransferSettings settings;
+  private final Function<String, RuntimeException> busy;
 
   // Guarded by this.
   private final Queue<CompletableFuture<Done>> waitingForReserve = new ArrayDeque<>();
@@ -55,17 +83,20 @@ final class Transfers {
   private int running;
   private int atFullSize;
 
-  Transfers(ActorSystem<?> system, WebHdfsSettings settings) {
+  /** Refuses with what {@code busy} makes of a message. */
+  public Transfers(
+      ActorSystem<?> system, TransferSettings settings, Function<String, RuntimeException> busy) {
     this.system = system;
     this.settings = settings;
+    this.busy = busy;
   }
 
-  synchronized int running() {
+  public synchronized int running() {
     return running;
   }
 
   /** The caller must end it, once. */
-  synchronized Transfer begin() {
+  public synchronized Transfer begin() {
     // A connection has one at a time, but the work for a client that has left may go on.
     if (running >= 2 * settings.maxConnections()) {
       throw refusal("max-connections");
@@ -75,18 +106,28 @@ final class Transfers {
   }
 
   /** Runs work that is over when its stage completes. */
-  <T> CompletionStage<T> run(Function<Transfer, CompletionStage<T>> work) {
+  public <T> CompletionStage<T> run(Function<Transfer, CompletionStage<T>> work) {
     Transfer transfer = begin();
     return completedFuture(transfer)
         .thenCompose(work)
         .whenComplete((result, failure) -> transfer.end());
   }
 
+  /** Runs bytes into one of GFS' sinks. */
+  public <T> CompletionStage<T> write(
+      Source<ByteString, ?> bytes, Sink<ByteString, CompletionStage<T>> file) {
+    return run(
+        transfer -> {
+          Attributes pieces = Attributes.apply(new PieceSize(transfer::pieceBytes));
+          return bytes.runWith(file.addAttributes(pieces), system);
+        });
+  }
+
   /**
    * Runs a copy within GFS, which needs whole pieces. Beyond {@code max-transfers}, copies take
    * turns with a reserve for one.
    */
-  <T> CompletionStage<T> copy(Supplier<CompletionStage<T>> work) {
+  public <T> CompletionStage<T> copy(Supplier<CompletionStage<T>> work) {
     return run(transfer -> transfer.pieceBytes() == GfsLimits.PIECE ? work.get() : inReserve(work));
   }
 
@@ -127,9 +168,9 @@ final class Transfers {
     }
   }
 
-  private static RemoteException refusal(String key) {
-    return Kind.BUSY.because(
+  private RuntimeException refusal(String key) {
+    return busy.apply(
         "this node carries too many transfers (%s.%s); try again"
-            .formatted(WebHdfsSettings.SECTION, key));
+            .formatted(settings.section(), key));
   }
 }

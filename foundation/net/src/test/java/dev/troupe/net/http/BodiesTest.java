@@ -1,13 +1,13 @@
-package dev.troupe.gfs.webhdfs;
+package dev.troupe.net.http;
 
-import static dev.troupe.gfs.webhdfs.Nodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.GfsLimits;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
@@ -17,25 +17,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class ResponsesTest {
+class BodiesTest {
+  private static final int PIECE = 1 << 20;
 
   @Test
   void aReaderThatStallsInTheLastPieceKeepsItsTransfer() {
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "responses");
     try {
       CompletableFuture<Done> released = new CompletableFuture<>();
-      Source<ByteString, ?> piece =
-          Source.single(ByteString.fromArrayUnsafe(new byte[GfsLimits.PIECE]));
+      Source<ByteString, ?> piece = Source.single(ByteString.fromArrayUnsafe(new byte[PIECE]));
       Runnable release = () -> released.complete(Done.done());
       SinkQueueWithCancel<ByteString> reader =
-          await(Responses.bytes(GfsLimits.PIECE, piece, release, system))
+          await(
+                  Bodies.streamed(
+                      ContentTypes.APPLICATION_OCTET_STREAM, PIECE, piece, release, system))
               .entity()
               .getDataBytes()
               .runWith(
                   Sink.<ByteString>queue().addAttributes(Attributes.inputBuffer(1, 1)), system);
 
-      for (int left = GfsLimits.PIECE; left > 0; ) {
-        if (left > GfsLimits.PIECE / 2) {
+      for (int left = PIECE; left > 0; ) {
+        if (left > PIECE / 2) {
           assertThat(released).isNotDone();
         }
         ByteString slice = await(reader.pull()).orElseThrow();
@@ -46,5 +48,9 @@ class ResponsesTest {
     } finally {
       system.terminate();
     }
+  }
+
+  private static <T> T await(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
   }
 }

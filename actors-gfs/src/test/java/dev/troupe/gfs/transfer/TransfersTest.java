@@ -1,13 +1,12 @@
-package dev.troupe.gfs.webhdfs;
+package dev.troupe.gfs.transfer;
 
-import static dev.troupe.gfs.webhdfs.Nodes.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsLimits;
-import dev.troupe.gfs.webhdfs.Transfers.Transfer;
+import dev.troupe.gfs.transfer.Transfers.Transfer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -27,9 +26,13 @@ class TransfersTest {
   }
 
   private Transfers withRoomForOne(String key) {
-    var config = ConfigFactory.parseString("troupe.webhdfs { max-transfers = 1, " + key + " }");
+    var config =
+        ConfigFactory.parseString(
+            "port { max-connections = 9, transfer-wait = 30s, max-transfers = 1, " + key + " }");
     return new Transfers(
-        system, WebHdfsSettings.of(config.withFallback(system.settings().config())));
+        system,
+        TransferSettings.of(config.withFallback(system.settings().config()), "port"),
+        IllegalStateException::new);
   }
 
   @Test
@@ -60,5 +63,9 @@ class TransfersTest {
     assertThat(await(first)).isEqualTo("first");
     assertThat(await(transfers.copy(() -> completedFuture("third")))).isEqualTo("third");
     assertThat(transfers.running()).isOne();
+  }
+
+  private static <T> T await(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
   }
 }

@@ -1,0 +1,64 @@
+package dev.troupe.gfs.s3.auth;
+
+import dev.troupe.gfs.s3.body.ChunkSignatures;
+import dev.troupe.gfs.s3.wire.ObjectName;
+import dev.troupe.gfs.s3.wire.Operation;
+import dev.troupe.gfs.s3.wire.S3Error;
+import dev.troupe.gfs.s3.wire.S3Failure;
+import dev.troupe.gfs.s3.wire.S3Request;
+import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Users;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * An identified client, with its current rights to GFS. GFS has no links and resolves no {@code
+ * ..}, so a key's text tells whether it lies in a user's folder.
+ *
+ * @param login empty if the cluster had no users
+ */
+@InternalApi
+public record Caller(Users users, Optional<Login> login, Optional<ChunkSignatures> chunks) {
+  private static final String SYSTEM = "gfs";
+
+  /** Listing buckets, making one and deleting in bulk check further, for each name. */
+  public boolean may(Operation operation, S3Request request) {
+    ObjectName name = request.name();
+    return switch (operation) {
+      case LIST_BUCKETS, CREATE_BUCKET, HEAD_BUCKET, GET_LOCATION, GET_VERSIONING, DELETE_OBJECTS ->
+          maySee(name.folder());
+      case LIST_OBJECTS, LIST_OBJECTS_V2, LIST_VERSIONS, LIST_UPLOADS -> {
+        String prefix = request.text("prefix"); // "ann" would also list "anna/"
+        yield mayRead(name.withKey(prefix.substring(0, prefix.lastIndexOf('/') + 1)));
+      }
+      case GET_OBJECT, HEAD_OBJECT, GET_TAGS, LIST_PARTS -> mayRead(name);
+      case PUT_OBJECT, PUT_PART ->
+          mayWrite(name) && request.copySource().stream().allMatch(this::mayRead);
+      case DELETE_BUCKET, DELETE_OBJECT, CREATE_UPLOAD, COMPLETE_UPLOAD, ABORT_UPLOAD ->
+          mayWrite(name);
+    };
+  }
+
+  public boolean maySee(String folder) {
+    return has(user -> user.maySee(SYSTEM, folder));
+  }
+
+  /** A right to the bucket covers any key, so its holder hears what is wrong with a bad one. */
+  public boolean mayWrite(ObjectName name) {
+    return has(user -> user.mayWrite(SYSTEM, name.folder()) || user.mayWrite(SYSTEM, name.path()));
+  }
+
+  private boolean mayRead(ObjectName name) {
+    return has(user -> user.mayRead(SYSTEM, name.folder()) || user.mayRead(SYSTEM, name.path()));
+  }
+
+  private boolean has(Predicate<Login> right) {
+    return login.map(right::test).orElseGet(() -> !users.areRequired());
+  }
+
+  public S3Failure denied() {
+    return S3Error.ACCESS_DENIED.because(
+        login.map(Login::name).orElse("the client") + " lacks the right to gfs that this needs");
+  }
+}

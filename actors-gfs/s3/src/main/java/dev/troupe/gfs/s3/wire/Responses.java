@@ -1,0 +1,94 @@
+package dev.troupe.gfs.s3.wire;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/** The forms of the port's answers. */
+@InternalApi
+public final class Responses {
+
+  /** Well below the 30 s after which the SDKs give up. */
+  private static final Duration KEEP_ALIVE = Duration.ofSeconds(5);
+
+  private Responses() {}
+
+  public static HttpResponse noContent() {
+    return HttpResponse.create().withStatus(204);
+  }
+
+  /** An empty answer with these headers. */
+  public static HttpResponse with(Map<String, String> headers) {
+    List<HttpHeader> all = new ArrayList<>();
+    headers.forEach((name, value) -> all.add(RawHeader.create(name, bytewise(value))));
+    return HttpResponse.create().withHeaders(all);
+  }
+
+  /** A type that is sent as it was stored. Pekko would rewrite one that it has parsed. */
+  public static ContentType contentType(String text) {
+    String[] halves = bytewise(text).split("/", 2);
+    return halves.length == 2
+        ? MediaTypes.customBinary(halves[0], halves[1], false).toContentType()
+        : ContentTypes.APPLICATION_OCTET_STREAM;
+  }
+
+  /** Pekko reads headers as UTF-8, but sends only the low byte of each character. */
+  private static String bytewise(String text) {
+    return new String(text.getBytes(UTF_8), ISO_8859_1);
+  }
+
+  /**
+   * Answers work that may take minutes. As in S3, a slow answer has status 200 and white space
+   * before its result or error.
+   */
+  public static CompletionStage<HttpResponse> patiently(
+      CompletionStage<XmlWriter> work, ActorSystem<?> system) {
+    return patiently(work, KEEP_ALIVE, system);
+  }
+
+  static CompletionStage<HttpResponse> patiently(
+      CompletionStage<XmlWriter> work, Duration pause, ActorSystem<?> system) {
+    CompletableFuture<Boolean> slow = new CompletableFuture<>();
+    Cancellable timer =
+        system
+            .scheduler()
+            .scheduleOnce(pause, () -> slow.complete(true), system.executionContext());
+    var unused =
+        work.whenComplete(
+            (xml, failure) -> {
+              timer.cancel();
+              slow.complete(false);
+            });
+    return slow.thenCompose(
+        late ->
+            late ? completedFuture(keptAlive(work, pause)) : work.thenApply(XmlWriter::response));
+  }
+
+  private static HttpResponse keptAlive(CompletionStage<XmlWriter> work, Duration pause) {
+    Source<ByteString, ?> body =
+        Source.completionStage(work.exceptionally(failure -> S3Failure.of(failure).xml()))
+            .map(XmlWriter::bytes)
+            .keepAlive(pause, () -> ByteString.fromString(" "))
+            .prepend(Source.single(XmlWriter.DECLARATION));
+    return HttpResponse.create().withEntity(HttpEntities.createChunked(XmlWriter.TYPE, body));
+  }
+}

@@ -1,0 +1,117 @@
+package dev.troupe.gfs.s3.wire;
+
+import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.objects.ObjectException;
+import dev.troupe.gfs.objects.ObjectProblem;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A failed request, as the client is told of it. */
+@InternalApi
+public final class S3Failure extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+  private static final Logger LOG = LoggerFactory.getLogger(S3Failure.class);
+  private static final int MOST_SHOWN = 1000;
+
+  private final S3Error error;
+
+  /** The message may quote bad input, which must not break the XML around it. */
+  S3Failure(S3Error error, String message) {
+    super(
+        message
+            .substring(0, Math.min(message.length(), MOST_SHOWN))
+            .replaceAll("[\\p{Cc}\\x{FFFE}\\x{FFFF}]", "?"),
+        null,
+        false,
+        false);
+    this.error = error;
+  }
+
+  /** Translates any failure, and logs an unexpected one. */
+  public static S3Failure of(Throwable failure) {
+    Throwable cause = unwrapped(failure);
+    if (cause instanceof S3Failure known) {
+      return known;
+    } else if (cause instanceof ObjectException declined) {
+      return errorOf(declined.problem()).because(declined.getMessage());
+    } else if (cause instanceof GfsException refused) {
+      return errorOf(refused.why()).because(refused.getMessage());
+    }
+    LOG.warn("an S3 request has failed", cause);
+    return S3Error.INTERNAL.because(cause.toString());
+  }
+
+  private static S3Error errorOf(Refusal why) {
+    return switch (why) {
+      case NOT_FOUND -> S3Error.NO_SUCH_KEY;
+      case BAD_REQUEST, NOT_A_FOLDER, IS_A_FOLDER -> S3Error.INVALID_ARGUMENT;
+      case BUSY -> S3Error.SLOW_DOWN;
+      case NO_ROOM -> S3Error.INSUFFICIENT_STORAGE;
+      default -> S3Error.UNAVAILABLE;
+    };
+  }
+
+  private static S3Error errorOf(ObjectProblem problem) {
+    return switch (problem) {
+      case NO_SUCH_BUCKET -> S3Error.NO_SUCH_BUCKET;
+      case NO_SUCH_KEY -> S3Error.NO_SUCH_KEY;
+      case BUCKET_EXISTS -> S3Error.BUCKET_ALREADY_EXISTS;
+      case BUCKET_NOT_EMPTY -> S3Error.BUCKET_NOT_EMPTY;
+      case PRECONDITION_FAILED -> S3Error.PRECONDITION_FAILED;
+      case BAD_KEY, CONFLICT -> S3Error.INVALID_ARGUMENT;
+      case METADATA_TOO_LARGE -> S3Error.METADATA_TOO_LARGE;
+      case SOURCE_CHANGED -> S3Error.CONFLICT;
+      case NOT_UPGRADED -> S3Error.UNAVAILABLE;
+    };
+  }
+
+  /** For {@code exceptionally}: the alternative for these errors. Others stay failures. */
+  public static <T> Function<Throwable, T> recover(Supplier<T> alternative, S3Error... errors) {
+    return failure -> {
+      S3Failure known = of(failure);
+      if (List.of(errors).contains(known.error)) {
+        return alternative.get();
+      }
+      throw known;
+    };
+  }
+
+  /** For {@code exceptionally}: fails with this in place of those errors. */
+  public <T> Function<Throwable, T> insteadOf(S3Error... errors) {
+    return recover(
+        () -> {
+          throw this;
+        },
+        errors);
+  }
+
+  private static Throwable unwrapped(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? unwrapped(failure.getCause())
+        : failure;
+  }
+
+  public S3Error error() {
+    return error;
+  }
+
+  /** Adds code and message to the open element. */
+  public XmlWriter describe(XmlWriter xml) {
+    return xml.add("Code", error.code()).add("Message", getMessage());
+  }
+
+  public XmlWriter xml() {
+    return describe(new XmlWriter().open("Error"));
+  }
+
+  public HttpResponse response() {
+    return xml().response().withStatus(error.status());
+  }
+}
