@@ -51,6 +51,22 @@ final class Follower extends Following {
     return new Candidate(me, true);
   }
 
+  /**
+   * A thrifty leader leaves followers behind, which cannot win. When one of them times out first,
+   * this member stands in its place, so that the election comes no later.
+   */
+  @Override
+  protected Behavior<Command> afterVoteReply(RaftMessage.RequestVote ask) {
+    boolean cannotWin =
+        ask.preVote() && ask.term() > me.state().term() && !ElectionRules.isUpToDate(me.log(), ask);
+    boolean silent = me.now() - lastHeard >= me.settings().electionTimeoutMin().toNanos();
+    if (cannotWin && silent && me.setup().network().isThrifty()) {
+      leave();
+      return new PreCandidate(me);
+    }
+    return this;
+  }
+
   @Override
   protected Behavior<Command> onTimeout(RaftNode.Timeout timeout) {
     if (timeout != RaftNode.Timeout.SILENCE) {

@@ -87,6 +87,7 @@ final class Leader extends Role {
   protected void leave() {
     heartbeat.cancel();
     me.timers().cancel(Timeout.DEADLINE);
+    me.timers().cancel(Timeout.PACING);
     asking.stop();
     reads.abandon().forEach(question -> question.refuse().run());
     me.frames().left(term, streams);
@@ -282,7 +283,7 @@ final class Leader extends Role {
         ReplicationRules.commitIndex(me.state(), me.commitIndex(), replicator::matchIndex);
     if (commit > me.commitIndex()) {
       me.commitTo(commit, proposals);
-      replicator.announceCommit();
+      replicator.onCommitted();
       if (commit >= me.state().configurationIndex()) {
         onConfigurationCommitted();
       }
@@ -396,6 +397,8 @@ final class Leader extends Role {
       onDeadline();
     } else if (timeout == Timeout.ROUND) {
       asking.onTimer();
+    } else if (timeout == Timeout.PACING) {
+      replicator.onPacingTimer();
     } else if (timeout == Timeout.REMOVED && !me.isVoter()) {
       me.context().getLog().info("{} is no voter any more and steps down", me.self());
       transfer.handOver();

@@ -41,6 +41,7 @@ final class PekkoNetwork implements RaftNetwork {
   private final Map<String, ActorRef<Object>> members = new ConcurrentHashMap<>();
   private final Map<String, ActorRef<Object>> clients = new ConcurrentHashMap<>();
   private final Map<String, Boolean> running = new ConcurrentHashMap<>();
+  private final boolean thrifty;
   private volatile boolean savesRounds;
 
   PekkoNetwork(
@@ -54,6 +55,7 @@ final class PekkoNetwork implements RaftNetwork {
     this.self = spec.self();
     this.resolver = ActorRefResolver.get(system);
     this.hub = hub;
+    this.thrifty = RaftSettings.isThrifty(system.settings().config(), group);
     this.lanes = lanes;
     this.remoting = RemotingWatch.of(system);
     this.whereabouts = new MemberAddresses(self, spec.members(), spec.joins());
@@ -142,6 +144,12 @@ final class PekkoNetwork implements RaftNetwork {
   @Override
   public boolean savesRounds() {
     return savesRounds || gathers();
+  }
+
+  /** Many groups share their messages and syncs anyway, and would each need a timer. */
+  @Override
+  public boolean isThrifty() {
+    return thrifty && !gathers();
   }
 
   @Override

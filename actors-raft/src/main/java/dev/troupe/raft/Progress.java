@@ -30,6 +30,7 @@ final class Progress {
   long matchIndex;
   Mode mode = Mode.PROBE;
   boolean probing; // a probe is under way
+  boolean spare; // the last commit was made without it
   long commitSent; // the commit index that it was told last
   long ackedRound;
   long lastAck; // when it answered last

@@ -57,6 +57,15 @@ public interface RaftNetwork {
   }
 
   /**
+   * Whether a busy leader sends each entry only to a majority at once, and lets the other followers
+   * lag by a few milliseconds.
+   */
+  @InternalApi
+  default boolean isThrifty() {
+    return false;
+  }
+
+  /**
    * Tells this node's member of the group something after a while, by a timer that all members of
    * the node share; up to a tenth of a heartbeat interval early.
    *

@@ -32,6 +32,8 @@ final class RaftNode {
     DEADLINE,
     /** To look after a round of confirmations that takes long. */
     ROUND,
+    /** Ends a period of {@link Pacing}. */
+    PACING,
     /** Sent to itself by a leader that has no say in its group any more. */
     REMOVED
   }

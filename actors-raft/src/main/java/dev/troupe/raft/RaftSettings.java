@@ -31,6 +31,11 @@ public record RaftSettings(
     Storage storage,
     LaneLimits lane) {
 
+  static boolean isThrifty(Config config, String group) {
+    String key = PATH + "thrifty.\"" + group + '"';
+    return !config.hasPath(key) || config.getBoolean(key);
+  }
+
   /** {@code troupe.raft.heartbeat-coalescing}. */
   public record Coalescing(int fromGroups, Duration window) {}
 

@@ -24,6 +24,7 @@ final class Replicator {
 
   private final Member me;
   private final ReadRounds reads;
+  private final Pacing pacing;
   private final SortedMap<String, Progress> followers = new TreeMap<>();
 
   // Where the log ended at the last two heartbeats.
@@ -33,6 +34,7 @@ final class Replicator {
   Replicator(Member me, ReadRounds reads) {
     this.me = me;
     this.reads = reads;
+    this.pacing = new Pacing(me);
     this.tickIndex = me.log().lastIndex();
     useConfiguration();
   }
@@ -43,6 +45,7 @@ final class Replicator {
    * Members that are new are sent the log from now on; those that left, until that is committed.
    */
   void useConfiguration() {
+    pacing.release(); // a member that leaves must get the entry before its commit
     for (String member : me.configuration().members().keySet()) {
       if (!member.equals(me.self())) {
         Progress follower = followers.computeIfAbsent(member, this::unheard);
@@ -100,9 +103,16 @@ final class Replicator {
 
   // ---- sending
 
-  /** Sends to every follower what its window takes. */
+  /** Sends new entries to every follower, as far as its window and the pacing allow. */
   void replicate() {
+    pacing.onAppended();
     followers.values().forEach(this::replicate);
+  }
+
+  void onPacingTimer() {
+    pacing.onTimer();
+    followers.values().forEach(this::replicate);
+    announceCommit();
   }
 
   void replicate(String peer) {
@@ -120,7 +130,9 @@ final class Replicator {
       startTransfer(follower);
       return;
     }
-    while (follower.nextIndex <= me.log().lastIndex() && follower.mayHaveMore(me.settings())) {
+    while (follower.nextIndex <= me.log().lastIndex()
+        && follower.mayHaveMore(me.settings())
+        && !pacing.holdsBack(follower)) {
       Entries entries = me.log().slice(follower.nextIndex, me.settings().maxAppendBytes());
       long first = follower.nextIndex;
       send(follower, first - 1, entries);
@@ -202,12 +214,19 @@ final class Replicator {
         && silenceAtNextBeat < me.settings().electionTimeoutMax().toNanos() / 2;
   }
 
+  void onCommitted() {
+    for (Progress follower : followers.values()) {
+      follower.spare = follower.matchIndex < me.commitIndex();
+    }
+    announceCommit();
+  }
+
   /**
    * When idle, followers learn at once what is committed; else the next entries tell them. Of a
    * group that saves rounds the next heartbeat does, too: half of all messages would be for this.
    */
-  void announceCommit() {
-    if (savesRounds()) {
+  private void announceCommit() {
+    if (defersCommits()) {
       return;
     }
     for (Progress follower : followers.values()) {
@@ -219,8 +238,8 @@ final class Replicator {
     }
   }
 
-  private boolean savesRounds() {
-    return me.setup().network().savesRounds();
+  private boolean defersCommits() {
+    return pacing.isBusy() || me.setup().network().savesRounds();
   }
 
   // ---- replies
@@ -238,7 +257,7 @@ final class Replicator {
       follower.gotOn(me.now());
     }
     boolean upToDate = follower.matchIndex == me.log().lastIndex();
-    if (upToDate && follower.commitSent < me.commitIndex() && !savesRounds()) {
+    if (upToDate && follower.commitSent < me.commitIndex() && !defersCommits()) {
       heartbeat(follower);
     }
     return news;
@@ -247,7 +266,14 @@ final class Replicator {
   /** A follower is about to wait until it has applied what is committed by now. */
   void tellCommit(String peer) {
     Progress follower = followers.get(peer);
-    if (follower != null && follower.commitSent < me.commitIndex() && savesRounds()) {
+    if (follower == null) {
+      return;
+    }
+    if (pacing.holdsBack(follower)) {
+      follower.spare = false;
+      replicate(follower);
+    }
+    if (follower.commitSent < me.commitIndex() && defersCommits()) {
       heartbeat(follower);
     }
   }

@@ -101,6 +101,11 @@ public final class RaftSimulation implements Simulation<RunReport> {
       }
 
       @Override
+      public boolean isThrifty() {
+        return seed / 100 % 2 != 0;
+      }
+
+      @Override
       public String replay() {
         return replay;
       }

@@ -226,7 +226,7 @@ final class RaftWorld implements AutoCloseable {
     return network(world, WorldParts.USUAL);
   }
 
-  private static RaftNetwork network(SimNodeContext world, WorldParts parts) {
+  static RaftNetwork network(SimNodeContext world, WorldParts parts) {
     return new RaftNetwork() {
       @Override
       public void toMember(String node, Object message) {
@@ -236,6 +236,11 @@ final class RaftWorld implements AutoCloseable {
       @Override
       public void toClient(String node, Object message) {
         send(node, "client", message);
+      }
+
+      @Override
+      public boolean isThrifty() {
+        return parts.isThrifty();
       }
 
       private void send(String node, String addressee, Object message) {

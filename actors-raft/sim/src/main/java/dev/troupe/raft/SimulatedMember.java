@@ -69,7 +69,8 @@ public final class SimulatedMember {
       Watcher watcher) {
     RaftSettings settings = RaftSettings.of(system.settings().config());
     String prefix = spec.group().replace('-', '_') + ".";
-    RaftNetwork network = new GroupNetwork(world, prefix, connected, savesRounds);
+    boolean thrifty = RaftSettings.isThrifty(system.settings().config(), spec.group());
+    RaftNetwork network = new GroupNetwork(world, prefix, connected, savesRounds, thrifty);
     ClientBounds bounds = new ClientBounds(settings.client());
     ClientSetup ofClient =
         new ClientSetup(
@@ -98,7 +99,11 @@ public final class SimulatedMember {
   }
 
   private record GroupNetwork(
-      SimNodeContext world, String prefix, BooleanSupplier connected, boolean savesRounds)
+      SimNodeContext world,
+      String prefix,
+      BooleanSupplier connected,
+      boolean savesRounds,
+      boolean isThrifty)
       implements RaftNetwork {
     @Override
     public void toMember(String node, Object message) {

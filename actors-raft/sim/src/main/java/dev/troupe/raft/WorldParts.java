@@ -40,6 +40,10 @@ interface WorldParts {
     return "";
   }
 
+  default boolean isThrifty() {
+    return false;
+  }
+
   default RaftProperties properties() {
     return new RaftProperties();
   }

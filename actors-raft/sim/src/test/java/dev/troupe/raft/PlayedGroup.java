@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,7 +43,7 @@ final class PlayedGroup implements AutoCloseable {
   private final Map<String, List<Object>> received = new TreeMap<>();
   private final Supplier<StateMachine> machine;
   private final UnaryOperator<SnapshotFiles> files;
-  private final boolean oneOfMany;
+  private final Function<SimNodeContext, RaftNetwork> network;
   private ActorRef<RaftNode.Command> member;
   private ActorRef<RaftClient.Command> client;
   private ClientBounds bounds;
@@ -56,7 +58,7 @@ final class PlayedGroup implements AutoCloseable {
    * @param files what stands before the files of n1
    */
   PlayedGroup(String settings, Supplier<StateMachine> machine, UnaryOperator<SnapshotFiles> files) {
-    this(settings, machine, files, false);
+    this(settings, machine, files, RaftWorld::network);
   }
 
   /** One of so many that their messages are gathered; though here there are no others. */
@@ -65,17 +67,36 @@ final class PlayedGroup implements AutoCloseable {
   }
 
   static PlayedGroup oneOfMany(String settings) {
-    return new PlayedGroup(settings, AppendMachine::new, UnaryOperator.identity(), true);
+    return new PlayedGroup(
+        settings,
+        AppendMachine::new,
+        UnaryOperator.identity(),
+        world -> gathering(RaftWorld.network(world)));
+  }
+
+  static PlayedGroup thrifty(String settings) {
+    WorldParts thrifty =
+        new WorldParts() {
+          @Override
+          public boolean isThrifty() {
+            return true;
+          }
+        };
+    return new PlayedGroup(
+        settings,
+        AppendMachine::new,
+        UnaryOperator.identity(),
+        world -> RaftWorld.network(world, thrifty));
   }
 
   private PlayedGroup(
       String settings,
       Supplier<StateMachine> machine,
       UnaryOperator<SnapshotFiles> files,
-      boolean oneOfMany) {
+      Function<SimNodeContext, RaftNetwork> network) {
     this.machine = machine;
     this.files = files;
-    this.oneOfMany = oneOfMany;
+    this.network = network;
     sim = Sim.seeded(1, SimSettings.defaults().withNodeConfig(settings + "\n" + SETTINGS));
     sim.network().usual(LinkProfile.between(Duration.ofMillis(1), Duration.ofMillis(1)));
     played("n2");
@@ -116,7 +137,7 @@ final class PlayedGroup implements AutoCloseable {
 
   private record Play(String to, Object message) {}
 
-  private Behavior<?> root(dev.troupe.testkit.sim.SimNodeContext world) {
+  private Behavior<?> root(SimNodeContext world) {
     return Behaviors.<RaftClient.Submit>setup(
         context -> {
           RaftSettings settings = RaftSettings.of(context.getSystem().settings().config());
@@ -144,7 +165,7 @@ final class PlayedGroup implements AutoCloseable {
                   settings,
                   RaftWorld.clock(world),
                   world.random(),
-                  oneOfMany ? gathering(RaftWorld.network(world)) : RaftWorld.network(world),
+                  network.apply(world),
                   files.apply(new SimSnapshots(world.files())),
                   machine,
                   client,

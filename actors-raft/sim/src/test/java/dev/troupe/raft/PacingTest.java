@@ -1,0 +1,107 @@
+package dev.troupe.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.raft.RaftMessage.AppendEntries;
+import dev.troupe.raft.RaftMessage.ReadIndex;
+import dev.troupe.raft.RaftMessage.ReadIndexReply;
+import dev.troupe.raft.RaftMessage.RequestVote;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A thrifty group saves messages, and no write, read or election waits long for that. */
+class PacingTest {
+
+  private static final Duration PERIOD = Duration.ofMillis(100);
+  private static final Duration SOON = Duration.ofMillis(20);
+
+  private final PlayedGroup group =
+      PlayedGroup.thrifty(
+          """
+          troupe.raft {
+            heartbeat-interval = 1 s
+            election-timeout-min = 3 s
+            election-timeout-max = 6 s
+          }
+          """);
+
+  @AfterEach
+  void stop() {
+    group.close();
+  }
+
+  /** Ends in the first period, with n3 as the spare follower. */
+  private long leadBusily() {
+    long term = group.letLead();
+    group.follow();
+    write(Duration.ofSeconds(3));
+    group.sim.runFor(PERIOD.multipliedBy(3));
+    group.followedBy("n2");
+    write(SOON);
+    group.follow();
+    group.forget();
+    return term;
+  }
+
+  private void write(Duration limit) {
+    ClientWorld.Asked call = group.submit(Call.Kind.WRITE, "k=1");
+    group.sim.runUntil("the write is answered", () -> !call.ends.isEmpty(), limit);
+  }
+
+  private List<AppendEntries> sentTo(String follower) {
+    return group.received(follower, AppendEntries.class);
+  }
+
+  @Test
+  void aSpareFollowerGetsManyEntriesInOneMessageAndAllLearnOfTheLastCommit() {
+    leadBusily();
+    for (int i = 0; i < 4; i++) {
+      write(SOON);
+    }
+    assertThat(sentTo("n2")).hasSize(4);
+    assertThat(sentTo("n3")).isEmpty();
+
+    group.sim.runFor(PERIOD.multipliedBy(2));
+
+    assertThat(sentTo("n3")).extracting(sent -> sent.entries().size()).containsExactly(4);
+    assertThat(sentTo("n3").get(0).leaderCommit()).isEqualTo(group.state().log().lastIndex());
+    assertThat(sentTo("n2"))
+        .anyMatch(sent -> sent.leaderCommit() == group.state().log().lastIndex());
+  }
+
+  @Test
+  void aFollowerThatStallsHoldsUpWritesForOnePeriod() {
+    leadBusily();
+    group.followedBy("n3");
+    write(PERIOD.plus(SOON));
+    write(SOON);
+  }
+
+  @Test
+  void aSpareFollowerThatReadsGetsItsEntriesAtOnce() {
+    long term = leadBusily();
+    write(SOON);
+
+    long index = group.ask("n3", new ReadIndex("n3", term, 7), ReadIndexReply.class).index();
+
+    assertThat(sentTo("n3"))
+        .anyMatch(sent -> sent.lastIndex() == index && sent.leaderCommit() == index);
+  }
+
+  @Test
+  void aFollowerStandsInPlaceOfOneThatLagsButOnlyIfTheLeaderIsSilent() {
+    group.send("n2", new AppendEntries("n2", 1, 0, 0, List.of(Entry.tick(1, 1)), 0, 0));
+    RequestVote lagging = new RequestVote("n3", 2, 0, 0, true, false);
+    group.sim.runFor(SOON);
+    group.send("n3", lagging);
+    group.sim.runFor(Duration.ofSeconds(3));
+    assertThat(group.received("n3", RequestVote.class)).isEmpty();
+
+    group.send("n3", lagging);
+    group.sim.runFor(SOON);
+
+    assertThat(group.received("n3", RequestVote.class)).hasSize(1);
+  }
+}
