@@ -88,7 +88,8 @@ final class GfsClientReads {
       String path, FileStatus file, ReadRules.Piece piece, boolean whole, ScanPiece scan) {
     ReadPlaces.Chunk chunk = new ReadPlaces.Chunk(file.fileId(), piece.chunk());
     ReadPieces.Piece wanted =
-        new ReadPieces.Piece(path, chunk, piece.offset(), piece.most(), whole, scan);
+        new ReadPieces.Piece(
+            path, chunk, piece.offset(), piece.most(), whole, scan, file.modifiedMillis());
     return client.call(path, replyTo -> new GfsClient.ReadForCaller(wanted, replyTo));
   }
 

@@ -4,6 +4,7 @@ import dev.troupe.gfs.GfsMessage.AskLease;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.net.Address;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,17 @@ import java.util.Optional;
 final class LeaseRules {
 
   private LeaseRules() {}
+
+  /** Chooses the primary among the replicas, which take turns by chunk and by version. */
+  static Address primary(long handle, long version, List<Address> replicas) {
+    List<Address> byName = replicas.stream().sorted(Comparator.comparing(Address::node)).toList();
+    return byName.get(primaryRank(handle, version, byName.size()));
+  }
+
+  /** The primary's place in the order of the nodes' names. Readers work it out too. */
+  static int primaryRank(long handle, long version, int replicas) {
+    return Math.floorMod(handle + version, replicas);
+  }
 
   /**
    * Why a client gets no lease; empty if it may get one.

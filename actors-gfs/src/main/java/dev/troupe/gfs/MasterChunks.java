@@ -31,7 +31,6 @@ final class MasterChunks {
   private final MasterLeases leases;
   private final MasterNumbering numbering;
   private final Address self;
-  private final RandomGenerator random;
   private final TreeMap<Long, NewVersion> moving = new TreeMap<>();
   private final VersionMembers choice;
   private final VersionOrders orders;
@@ -49,7 +48,6 @@ final class MasterChunks {
     this.leases = leases;
     this.numbering = numbering;
     this.self = self;
-    this.random = random;
     this.choice = new VersionMembers(servers, locations, random);
     this.orders = new VersionOrders(settings, servers, random);
   }
@@ -336,7 +334,7 @@ final class MasterChunks {
     next.step = Step.GRANT;
     long chunkSize = file(turn, next).chunkSize();
     List<Address> replicas = next.addresses();
-    Address primary = replicas.get(random.nextInt(replicas.size()));
+    Address primary = LeaseRules.primary(next.handle(), next.version(), replicas);
     orders.ask(
         turn,
         next,

@@ -54,11 +54,18 @@ final class ReadPieces {
    * @param most bytes at most; 0 to learn the chunk's length alone
    * @param whole whether all these bytes must be there: a replica that ends sooner is damaged
    * @param scan null unless the piece is read for a scan
+   * @param modifiedMillis of the file; 0 if unknown
    */
   record Piece(
-      String path, ReadPlaces.Chunk chunk, long offset, int most, boolean whole, ScanPiece scan) {
+      String path,
+      ReadPlaces.Chunk chunk,
+      long offset,
+      int most,
+      boolean whole,
+      ScanPiece scan,
+      long modifiedMillis) {
     Piece(String path, ReadPlaces.Chunk chunk, long offset, int most, boolean whole) {
-      this(path, chunk, offset, most, whole, null);
+      this(path, chunk, offset, most, whole, null, 0);
     }
   }
 
@@ -210,7 +217,8 @@ final class ReadPieces {
       damaged = 0;
       torn.clear();
       int drawn = world.random().nextInt(1 << 16);
-      int first = ReadRules.firstReplica(calls.self(), place.handle(), piece.most(), drawn);
+      boolean fresh = ReadRules.isFresh(piece.modifiedMillis(), world.clock().wallMillis());
+      int first = ReadRules.firstReplica(calls.self(), place, fresh, piece.most(), drawn);
       List<Address> nearest = GfsClientRules.nearestFirst(place.replicas(), calls.self(), first);
       nearest.stream().filter(server -> !isSilent(server)).forEach(untried::add);
       nearest.stream().filter(ReadPieces.this::isSilent).forEach(untried::add);

@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import dev.troupe.net.Address;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
@@ -10,6 +11,12 @@ final class ReadRules {
   /** One message's worth of one chunk. */
   record Piece(int chunk, long offset, int most) {}
 
+  /** For about so long a page cache may keep what was written. */
+  private static final Duration FRESH = Duration.ofMinutes(10);
+
+  /** A file gets more replicas than this in order to spread its readers (§2.5). */
+  private static final int USUAL_REPLICAS = 3;
+
   private ReadRules() {}
 
   static void check(long offset, long length) {
@@ -18,14 +25,26 @@ final class ReadRules {
     }
   }
 
+  /** Whether the primaries that wrote a file may still have it in their page caches. */
+  static boolean isFresh(long modifiedMillis, long nowMillis) {
+    return nowMillis - modifiedMillis < FRESH.toMillis();
+  }
+
   /**
    * Chooses among equally near replicas. A client's large reads of a chunk stay with one, so that
-   * its disk reads ahead and only one page cache fills. Other clients choose other ones.
+   * its disk reads ahead and only one page cache fills. Other clients choose other ones, unless the
+   * file is fresh: then all choose its last primary.
+   *
+   * @return the turn for {@link GfsClientRules#nearestFirst}
    */
-  static int firstReplica(Address client, long handle, int bytes, int drawn) {
-    return bytes < 4 * GfsLimits.BLOCK
-        ? drawn
-        : Math.floorMod(client.actor().hashCode() + handle, 1 << 16);
+  static int firstReplica(Address client, ChunkPlace place, boolean fresh, int bytes, int drawn) {
+    int replicas = place.replicas().size();
+    if (bytes < 4 * GfsLimits.BLOCK || replicas == 0) {
+      return drawn;
+    }
+    return fresh && replicas <= USUAL_REPLICAS
+        ? -LeaseRules.primaryRank(place.handle(), place.version(), replicas)
+        : Math.floorMod(client.actor().hashCode() + place.handle(), 1 << 16);
   }
 
   /** The pieces of a part of a plain file, which may end sooner. */

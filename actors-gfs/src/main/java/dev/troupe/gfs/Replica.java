@@ -177,9 +177,10 @@ final class Replica {
       batch.add(jobs.remove());
       pieces.add(batch.get(batch.size() - 1).piece());
     }
+    boolean cached = primary != null; // The first readers come to the primary.
     disk.run(
         () -> {
-          now.append(pieces);
+          now.append(pieces, cached);
           return null;
         },
         (nothing, failure) -> appended(batch, failure));

@@ -6,6 +6,7 @@ import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReadWindowsTest {
@@ -49,7 +50,36 @@ class ReadWindowsTest {
         .hasSize(3);
   }
 
+  @Test
+  void aFreshChunkIsReadAtItsLastPrimaryUnlessItHasExtraReplicas() {
+    for (long version = 1; version <= 3; version++) {
+      ChunkPlace place = place(version, "n2", "n3", "n1");
+      assertThat(askedFirstIfFresh(place))
+          .containsExactly(LeaseRules.primary(place.handle(), version, place.replicas()));
+    }
+    assertThat(askedFirstIfFresh(place(1, "n1", "n2", "n3", "n4"))).hasSize(4);
+  }
+
+  private static List<Address> askedFirstIfFresh(ChunkPlace place) {
+    return IntStream.range(0, 9)
+        .mapToObj(i -> new Address("", "", 0, "c" + i))
+        .map(
+            client -> {
+              int turn = ReadRules.firstReplica(client, place, true, GfsLimits.PIECE, 0);
+              return GfsClientRules.nearestFirst(place.replicas(), client, turn).get(0);
+            })
+        .distinct()
+        .toList();
+  }
+
+  private static ChunkPlace place(long version, String... nodes) {
+    return new ChunkPlace(
+        0, 7, version, Stream.of(nodes).map(node -> new Address(node, node, 1, "server")).toList());
+  }
+
   private static int first(String client, int bytes, int drawn) {
-    return ReadRules.firstReplica(new Address("", "", 0, client), 7, bytes, drawn) % 3;
+    return ReadRules.firstReplica(
+            new Address("", "", 0, client), place(1, "n1", "n2", "n3"), false, bytes, drawn)
+        % 3;
   }
 }

@@ -53,7 +53,7 @@ final class ReplicaChanges {
     }
   }
 
-  void append(List<Piece> pieces) throws IOException {
+  void append(List<Piece> pieces, boolean cached) throws IOException {
     dropTornTail();
     Extent before = replica.extent();
     Extent grown = before;
@@ -66,7 +66,7 @@ final class ReplicaChanges {
       release(); // A replay would cut off what this append syncs.
     }
     replica.unsettled = true;
-    writeData(pieces);
+    writeData(pieces, cached);
     if (!sync) {
       write(records);
     } else if (journaled && journal.isSmall(grown.length() - before.length())) {
@@ -95,7 +95,7 @@ final class ReplicaChanges {
     commit(Kind.DATA_SYNCED, records, List.of());
   }
 
-  private void writeData(List<Piece> pieces) throws IOException {
+  private void writeData(List<Piece> pieces, boolean cached) throws IOException {
     long at = replica.length;
     int bytes = pieces.stream().mapToInt(Piece::count).sum();
     if (pieces.size() > 1 && bytes <= GfsLimits.PIECE) {
@@ -105,7 +105,7 @@ final class ReplicaChanges {
       files.append(replica.data(), at, all.array(), bytes);
       return;
     }
-    boolean direct = sync && replica.store.direct && bytes > LARGE;
+    boolean direct = sync && replica.store.direct && !cached && bytes > LARGE;
     for (Piece piece : pieces) {
       if (direct) {
         files.appendDirectly(replica.data(), at, piece.bytes(), piece.count());

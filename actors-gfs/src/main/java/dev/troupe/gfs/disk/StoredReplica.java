@@ -87,7 +87,13 @@ public final class StoredReplica {
 
   /** Appends, all or nothing; all pieces share their syncs. */
   public void append(List<Piece> pieces) throws IOException {
-    change(changes -> changes.append(pieces));
+    append(pieces, false);
+  }
+
+  /** The same; if {@code cached}, even a large append goes through the page cache. */
+  @InternalApi
+  public void append(List<Piece> pieces, boolean cached) throws IOException {
+    change(changes -> changes.append(pieces, cached));
   }
 
   /** Takes a higher version, durably. */
