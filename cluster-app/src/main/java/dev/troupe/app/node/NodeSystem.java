@@ -63,14 +63,13 @@ public final class NodeSystem {
   static NodeSystem start(
       Config config, NodeSettings settings, int generation, NodeServices.Factory factory)
       throws Exception {
-    boolean isNew = !Files.exists(settings.data().resolve("journal"));
     ActorSystem<NodeGuardian.Command> system =
         ActorSystem.create(NodeGuardian.create(), NodeSettings.SYSTEM, config);
     NodeMetrics metrics = new NodeMetrics();
     NodeServices services = null;
     try {
       RemotingStopLimit.set(system, RemotingStopLimit.LIMIT);
-      var users = ClusterUsers.start(system, new UserPeers(system, settings, isNew));
+      var users = ClusterUsers.start(system, new UserPeers(system, settings), settings.data());
       ClusterFormation.start(system, settings);
       var changes = RaftWatcher.start(system, metrics.registry(), InstantSource.system());
       services = factory.start(system, settings);

@@ -109,6 +109,7 @@ final class PlayedServices implements NodeServices {
       running.put(JoinStatus.NAME, JoinStatus.of(system));
       return;
     }
+    UserGroup.of(system).allow(node);
     changes = UnfinishedChanges.start(system);
     if (!Masters.arePinned(system.settings().config(), settings.data())) {
       RoleVoters.MASTERS.noteOthers(settings, Raft.get(system));
@@ -178,6 +179,9 @@ final class PlayedServices implements NodeServices {
   private CompletionStage<NodeStatus> stand(List<RaftStatus> groups, Duration limit) {
     SortedMap<String, CompletableFuture<ServiceStatus>> asked = new TreeMap<>();
     running.forEach((name, service) -> asked.put(name, status(service, groups, limit)));
+    if (UserGroup.of(system).isAmong(groups)) {
+      asked.put(RoleVoters.USERS.group(), status(UserGroup.of(system), groups, limit));
+    }
     return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
         .thenApply(
             done -> {
@@ -268,6 +272,7 @@ final class PlayedServices implements NodeServices {
   @Override
   public void close() {
     changes.cancel();
+    UserGroup.of(system).close();
     List<NodeService.Running> all = new ArrayList<>(running.values());
     Collections.reverse(all);
     all.forEach(NodeService.Running::close);

@@ -1,76 +1,90 @@
 package dev.troupe.app.node;
 
-import dev.troupe.app.ops.Ports;
-import dev.troupe.app.users.ClusterUsers;
-import dev.troupe.cluster.Directory;
-import java.nio.file.Path;
 import java.util.Set;
+import java.util.HashSet;
 import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import java.nio.file.Files;
 import org.apache.pekko.actor.typed.ActorSystem;
+import dev.troupe.raft.typed.RaftBehavior;
+import dev.troupe.raft.typed.RaftRef;
+import dev.troupe.app.ops.Ports;
+import dev.troupe.app.users.UserHost;
+import dev.troupe.cluster.Directory;
 import org.apache.pekko.cluster.typed.Cluster;
 
-/**
- * Describes a node and its peers to its replica of the users.
- *
- * @param isNew its folder had no journal at this start
- */
-record UserPeers(ActorSystem<?> system, NodeSettings settings, boolean isNew)
-    implements ClusterUsers.Node {
+/** Describes a node and its peers to its actor for the users. */
+record UserPeers(ActorSystem<?> system, NodeSettings settings) implements UserHost {
   @Override
-  public Path data() {
-    return settings.data();
+  public String self() {
+    return settings.self().address();
   }
 
-  /** The voters forget an absent node that has neither a vote nor data. */
+  @Override
+  public boolean votes() {
+    return settings.votes();
+  }
+
+  /** The voters may not know an absent node that has no vote, or has not been added yet. */
   @Override
   public boolean mayHaveBeenLeftOut() {
-    return isNew || !settings.votes();
-  }
-
-  /**
-   * Without TLS all nodes are on this machine. If no other one runs, this one has nothing to serve,
-   * and may tell its clients so.
-   */
-  @Override
-  public boolean mustWait() {
-    Stream<Seeds.Seed> members =
-        settings.members().values().stream()
-            .filter(it -> !it.equals(settings.self()))
-            .map(it -> new Seeds.Seed(it.host(), it.clusterPort()));
-    return settings.tls().isPresent()
-        || seeds().service().isPresent()
-        || Stream.concat(members, seeds().listed().stream())
-            .anyMatch(it -> !Ports.isFree(it.host(), it.port()));
+    return !votes() || (settings.joins() && !Files.exists(settings.data().resolve("store.joined")));
   }
 
   @Override
-  public Set<String> founders() {
-    return settings.votes() && !settings.joins() ? listed() : Set.of();
+  public SortedSet<String> voters() {
+    SortedSet<String> voters = inCluster(true);
+    configured().forEach(it -> voters.add(it.address()));
+    return voters;
   }
 
-  /** Nodes without a vote speak only with the voters, so the traffic grows linearly. */
   @Override
-  public Set<String> peers() {
-    Set<String> peers = listed();
-    for (var member : Cluster.get(system).state().getMembers()) {
-      if (settings.votes() || !member.hasRole(Directory.NO_VOTE)) {
-        peers.add(member.address().toString());
-      }
-    }
-    peers.remove(settings.self().address());
+  public SortedSet<String> peers() {
+    SortedSet<String> peers = voters();
+    peers.addAll(inCluster(false));
     return peers;
   }
 
+  /** Those of the settings, or those that have formed a cluster without the others. */
   @Override
-  public Set<String> informants() {
-    Set<String> all = peers();
-    seeds().listed().forEach(seed -> all.add(seed.address()));
-    return all;
+  public boolean areAllFounders(Set<String> nodes) {
+    Set<String> formed = inCluster(true);
+    return votes()
+        && (nodes.containsAll(voters()) || (formed.contains(self()) && nodes.containsAll(formed)));
   }
 
-  private Set<String> listed() {
-    return new TreeSet<>(settings.members().values().stream().map(Member::address).toList());
+  /** Without TLS all nodes are on this machine, where a free port shows that a node is down. */
+  @Override
+  public Set<String> mayBeRunning() {
+    Set<String> running = new HashSet<>();
+    seeds().service().ifPresent(running::add);
+    configured()
+        .filter(it -> settings.tls().isPresent() || !Ports.isFree(it.host(), it.port()))
+        .forEach(it -> running.add(it.address()));
+    return running;
+  }
+
+  @Override
+  public CompletableFuture<RaftRef> startMember(RaftBehavior<?> behavior) {
+    return UserGroup.of(system).start(behavior);
+  }
+
+  private SortedSet<String> inCluster(boolean voting) {
+    SortedSet<String> addresses = new TreeSet<>();
+    for (var member : Cluster.get(system).state().getMembers()) {
+      if (member.hasRole(Directory.NO_VOTE) != voting) {
+        addresses.add(member.address().toString());
+      }
+    }
+    return addresses;
+  }
+
+  private Stream<Seeds.Seed> configured() {
+    return votes()
+        ? settings.members().values().stream().map(it -> new Seeds.Seed(it.host(), it.clusterPort()))
+        : seeds().listed().stream();
   }
 
   private Seeds seeds() {

@@ -1,5 +1,7 @@
 package dev.troupe.app.node;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,7 +26,6 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
   static final String CHANGE = "/users/change";
 
   private static final int MOST_BYTES = 2 << 20;
-  private static final ThreadFactory THREADS = new DefaultThreadFactory("troupe-users", true);
 
   NodeService.Route route() {
     LongCalls calls =
@@ -34,7 +35,7 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
     return calls.route(
         Map.of(
             "/users/list",
-            call -> call.answer(atAllNodes(call, users::list)),
+            call -> call.answer(call.await(atVoter().list())),
             "/users/admin",
             call -> call.answer(true),
             CHANGE,
@@ -50,7 +51,7 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
   private void change(Call call) throws IOException {
     String json = new String(call.body().readNBytes(MOST_BYTES), UTF_8);
     String by = call.user().map(Login::name).orElse("the node's account");
-    ClusterUsers.Changed changed = atAllNodes(call, all -> users.change(json, all, by));
+    ClusterUsers.Changed changed = call.await(atVoter().change(json, nodes(call), by));
     List<String> notes = new ArrayList<>();
     changed.missing().forEach(why -> notes.add(why + "; it gets the change when it is back"));
     if (changed.first()) {
@@ -63,28 +64,32 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
     call.answer(Map.of(UsersClient.NAME, changed.users(), "notes", notes));
   }
 
-  /** On another thread, since a silent node takes longer than the port waits for a first line. */
-  private <T> T atAllNodes(Call call, Function<List<ClusterUsers.Member>, T> work)
-      throws IOException {
-    List<ClusterUsers.Member> all = members(call);
-    return call.await(
-        CompletableFuture.supplyAsync(
-            () -> work.apply(all), task -> THREADS.newThread(task).start()));
-  }
-
-  /** The nodes that {@code troupe status} lists. */
-  private List<ClusterUsers.Member> members(Call call) throws IOException {
+  private ClusterUsers atVoter() {
     if (!node.settings().votes()) {
       throw new IllegalStateException(node.settings().name() + " has no vote; ask a voter");
     }
-    var nonVoters = NonVoterList.of(node.system()).current(node.cluster());
-    List<ClusterUsers.Member> members = new ArrayList<>();
-    for (JsonNode other : call.await(node.status().thenCompose(others::all)).path("nodes")) {
+    return users;
+  }
+
+  private ClusterUsers.Nodes nodes(Call call) throws IOException {
+    return nodes(call.await(node.status().thenCompose(others::all)).path("nodes"));
+  }
+
+  /** Sorts the nodes that {@code troupe status} lists. */
+  static ClusterUsers.Nodes nodes(JsonNode statuses) {
+    SortedMap<String, String> present = new TreeMap<>();
+    List<String> missing = new ArrayList<>();
+    for (JsonNode other : statuses) {
       String name = other.path("name").asText();
-      Seeds.Seed at =
-          new Seeds.Seed(other.path("host").asText(), other.at("/ports/cluster").asInt());
-      members.add(new ClusterUsers.Member(name, at.address(), !nonVoters.containsKey(name)));
+      if (!other.path("reachable").asBoolean(true)) {
+        missing.add(name + " does not answer");
+      } else if (!other.has(UsersClient.NAME)) {
+        missing.add(name + " is not upgraded yet");
+      } else {
+        int port = other.at("/ports/cluster").asInt();
+        present.put(name, new Seeds.Seed(other.path("host").asText(), port).address());
+      }
     }
-    return members;
+    return new ClusterUsers.Nodes(present, missing);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.app.users;
 
+import java.util.List;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Verifier;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public record Credential(String name, String secret) {
 
   /** The text of a {@code troupe.users.seed-file} that makes this user an administrator. */
   public String seed() {
-    return UserList.seed(User.administrator(name, secret)).text() + "\n";
+    return UserJson.write(List.of(User.administrator(name, secret))) + "\n";
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.troupe.app.users;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.net.users.User;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
@@ -10,8 +11,9 @@ import org.apache.pekko.annotation.InternalApi;
  * @param users with those parts filled in that the kind needs
  */
 @InternalApi
+@Growing
 public record UserChange(Kind kind, List<User> users) {
-  /** What happens to the users. */
+  /** The effect on the users. The log stores the position, so append new kinds. */
   public enum Kind {
     ADD,
     SET_RIGHTS,

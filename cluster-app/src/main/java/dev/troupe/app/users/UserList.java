@@ -1,131 +1,47 @@
 package dev.troupe.app.users;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import dev.troupe.app.ops.Json;
-import dev.troupe.net.users.User;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
+import java.util.Comparator;
+import dev.troupe.kryo.Growing;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.users.User;
+/**
+ * One state of the list.
+ *
+ * @param id tells it from all other states. It is drawn, because a counter would repeat itself after
+ *     the loss of a majority
+ * @param open nobody need log in
+ */
+@Growing
+record UserList(long id, List<User> users, boolean open) implements KryoMessage {
+  /** Of a group or a node that has had no list. The list may be lost, so this opens nothing. */
+  static final UserList BLANK = new UserList(0, List.of(), false);
 
-/** The users with their versions. Copies may be merged in any order, and any number of times. */
-record UserList(List<Entry> entries) {
-  static final UserList EMPTY = new UserList(List.of());
+  /** Of a cluster that is known to have never had a user. */
+  static final UserList NONE = new UserList(1, List.of(), true);
 
-  /** So that a removal wins over changes of that user which are under way at other nodes. */
-  private static final long REMOVAL_STEP = 1000;
+  static final long FIRST_DRAWN_ID = 2;
 
-  private static final Comparator<Entry> ORDER =
-      Comparator.comparingLong(Entry::version).thenComparing(UserList::write);
-
-  /**
-   * The latest change of one name.
-   *
-   * @param user null after the removal
-   * @param opens the last user was removed on purpose, so nobody need log in
-   */
-  record Entry(String name, long version, User user, boolean opens) {}
-
-  /** Keeps the greatest entry of each name. */
   UserList {
-    SortedMap<String, Entry> latest = new TreeMap<>();
-    entries.forEach(entry -> latest.merge(entry.name(), entry, BinaryOperator.maxBy(ORDER)));
-    entries = List.copyOf(latest.values());
+    users = users.stream().sorted(Comparator.comparing(User::name)).toList();
   }
 
-  /** Replaces a list that is gone. It has no user, but demands a login. */
-  static UserList lost() {
-    return new UserList(List.of(new Entry("_lost", 0, null, false)));
+  /** Reads the text of a {@code troupe.users.seed-file}. */
+  static UserList seed(String json) {
+    long id = FIRST_DRAWN_ID + Integer.toUnsignedLong(json.hashCode());
+    return new UserList(id, UsersClient.parse(json), false);
   }
 
-  /** Every change wins over it. */
-  static UserList seed(User first) {
-    return new UserList(List.of(new Entry(first.name(), 0, first, false)));
+  boolean isBlank() {
+    return id == BLANK.id();
   }
 
-  List<User> users() {
-    return entries.stream().map(Entry::user).filter(Objects::nonNull).toList();
+  boolean hasHadUsers() {
+    return id >= FIRST_DRAWN_ID;
   }
 
   Optional<User> find(String name) {
-    return entry(name).map(Entry::user);
-  }
-
-  /** Two concurrent removals may leave no user. That opens nothing. */
-  boolean demandsLogin() {
-    return !users().isEmpty() || entries.stream().max(ORDER).filter(it -> !it.opens()).isPresent();
-  }
-
-  UserList merge(UserList other) {
-    return new UserList(Stream.concat(entries.stream(), other.entries.stream()).toList());
-  }
-
-  /**
-   * The change that adds or replaces these users. Each counts from its own version, or the removal
-   * of another user would lift it past its own removal.
-   */
-  UserList putting(Collection<User> users) {
-    return new UserList(
-        users.stream().map(it -> new Entry(it.name(), version(it.name()) + 1, it, false)).toList());
-  }
-
-  /** The change that removes a user. */
-  UserList removing(String name, boolean opens) {
-    return new UserList(List.of(new Entry(name, version() + REMOVAL_STEP, null, opens)));
-  }
-
-  Optional<Entry> entry(String name) {
-    return entries.stream().filter(it -> it.name().equals(name)).findAny();
-  }
-
-  private long version(String name) {
-    return entry(name).map(Entry::version).orElse(0L);
-  }
-
-  private long version() {
-    return entries.stream().mapToLong(Entry::version).max().orElse(0);
-  }
-
-  /** An empty list is no text, so that a cluster without users need not set up the mapper. */
-  String text() {
-    return entries.isEmpty() ? "" : write(Map.of("entries", entries));
-  }
-
-  static UserList parse(String text) {
-    return text.isEmpty() ? EMPTY : read(text, UserList.class);
-  }
-
-  static String write(Object value) {
-    try {
-      return Json.MAPPER.writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  /** A later release may add fields. The parser's own message would quote hashes. */
-  static <T> T read(String json, Class<T> type) {
-    try {
-      T value =
-          Json.MAPPER
-              .readerFor(type)
-              .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-              .readValue(json);
-      if (value != null) {
-        return value;
-      }
-    } catch (JsonProcessingException e) {
-      if (e.getCause() instanceof IllegalArgumentException invalid) {
-        throw invalid;
-      }
-    }
-    throw new IllegalArgumentException("this is not the JSON of Troupe's users");
+    return users.stream().filter(user -> user.name().equals(name)).findAny();
   }
 }

@@ -1,69 +1,77 @@
 package dev.troupe.app.users;
 
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.Collection;
+import dev.troupe.net.users.Right;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Verifier;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Decides what a change writes. A refusal is an {@link IllegalStateException}. */
+/**
+ * Decides the next list. A refusal is an {@link IllegalStateException}. The group's log is replayed
+ * by these rules, so later releases must keep their results.
+ */
 final class UserRules {
   /** The whole list travels in one message. */
-  static final int MAX_CHARS = 600_000;
+  private static final int MAX_BYTES = 600_000;
+
+  private static final int USER_BYTES = 100;
+  private static final int SECRET_BYTES = 400;
+  private static final int ITEM_BYTES = 10;
 
   private UserRules() {}
 
-  static UserList decide(UserList list, UserChange change) {
-    for (User user : change.users()) {
-      require(!user.name().startsWith("_"), "names that begin with _ are reserved");
-    }
-    UserList written =
-        change.kind() == UserChange.Kind.RESTORE
-            ? list.putting(
-                change.users().stream().filter(it -> list.find(it.name()).isEmpty()).toList())
-            : decide(list, change.kind(), change.users().get(0));
-    require(
-        list.merge(written).text().length() <= Math.max(MAX_CHARS, list.text().length()),
-        "the list of users is full");
-    return written;
+  /** A seed file wins over a node's word that there are no users, but never over a user. */
+  static UserList seeded(UserList list, UserList seed) {
+    return !list.hasHadUsers() && seed.id() > list.id() ? seed : list;
   }
 
-  private static UserList decide(UserList list, UserChange.Kind kind, User given) {
+  static UserList decide(UserList list, UserChange change, long id) {
+    Map<String, User> users = new TreeMap<>();
+    list.users().forEach(user -> users.put(user.name(), user));
+    change.users().forEach(given -> apply(users, change.kind(), given));
+    require(bytes(users.values()) <= MAX_BYTES, "the list of users is full");
+    return change.users().isEmpty()
+        ? list
+        : new UserList(id, List.copyOf(users.values()), users.isEmpty());
+  }
+
+  private static void apply(Map<String, User> users, UserChange.Kind kind, User given) {
     String name = given.name();
-    if (kind == UserChange.Kind.ADD) {
-      require(
-          list.find(name).isEmpty(),
-          name + " exists; `users set` and `users new-secret` change a user");
-      return list.putting(List.of(given));
+    require(!name.startsWith("_"), "names that begin with _ are reserved");
+    switch (kind) {
+      case RESTORE -> users.putIfAbsent(name, given);
+      case ADD ->
+          require(
+              users.putIfAbsent(name, given) == null,
+              name + " exists; `users set` and `users new-secret` change a user");
+      case REMOVE, REMOVE_AND_OPEN -> {
+        require(users.remove(name) != null, "no user " + name);
+        require(
+            !users.isEmpty() || kind == UserChange.Kind.REMOVE_AND_OPEN,
+            name + " is the last user, and without users nobody need log in; --open allows that");
+      }
+      default -> {
+        require(users.containsKey(name), "no user " + name);
+        users.put(name, changed(users.get(name), kind, given));
+      }
     }
-    User user = list.find(name).orElseThrow(() -> new IllegalStateException("no user " + name));
-    if (kind == UserChange.Kind.REMOVE || kind == UserChange.Kind.REMOVE_AND_OPEN) {
-      boolean last = list.users().size() == 1;
-      require(
-          !last || kind == UserChange.Kind.REMOVE_AND_OPEN,
-          name + " is the last user, and without users nobody need log in; --open allows that");
-      return list.removing(name, last);
-    }
-    return list.putting(List.of(changed(user, kind, given)));
   }
 
-  /**
-   * Refuses to acknowledge a change that has met another one of the same user, since one replaces
-   * the other. A removal that prevails loses nothing.
-   *
-   * @param read the list on which the change was decided
-   * @param former what a node had when the change arrived
-   */
-  static void requireNoRace(UserList read, UserList written, UserList former) {
-    UserList before = read.merge(former);
-    UserList after = before.merge(written);
-    for (UserList.Entry own : written.entries()) {
-      String name = own.name();
-      require(
-          own.user() == null
-              ? after.find(name).isEmpty()
-              : before.entry(name).equals(read.entry(name)) || before.entries().contains(own),
-          "two changes of " + name + " ran at once, and only one holds; see `users list`");
+  /** An upper bound that depends on no serializer. */
+  private static long bytes(Collection<User> users) {
+    long bytes = 0;
+    for (User user : users) {
+      bytes += USER_BYTES + (long) SECRET_BYTES * user.secrets().size();
+      bytes +=
+          Stream.concat(user.rights().stream().map(Right::scope), user.sshKeys().stream())
+              .mapToLong(text -> (long) ITEM_BYTES + text.getBytes(UTF_8).length)
+              .sum();
     }
+    return bytes;
   }
 
   private static User changed(User user, UserChange.Kind kind, User given) {

@@ -30,7 +30,7 @@ public final class UsersClient {
         new StatusClient()
             .ask(cluster.places()).stream()
                 .filter(it -> it.reachable() && it.votes())
-                .max(Comparator.comparing(UsersClient::isUpgraded).thenComparing(NodeView::ready))
+                .max(Comparator.comparing(UsersClient::isUpgraded).thenComparing(it -> it.services().path(NAME).hasNonNull("leader")).thenComparing(NodeView::ready))
                 .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, "no voter answers here"));
     if (!isUpgraded(chosen)) {
       throw new CommandFailure(ExitCode.DEGRADED, chosen.place().name() + " is not upgraded yet");
@@ -49,14 +49,14 @@ public final class UsersClient {
 
   /** Reads the result of {@link #export}. */
   public static List<User> parse(String json) {
-    return List.of(UserList.read(json, User[].class));
+    return List.of(UserJson.read(json, User[].class));
   }
 
   /** Returns the names of the users that it has changed. */
   public List<String> change(UserChange change, Consumer<String> notes) throws IOException {
     JsonNode result =
-        node.call("/users/change", UserList.write(change).getBytes(UTF_8), progress -> {});
+        node.call("/users/change", UserJson.write(change).getBytes(UTF_8), progress -> {});
     result.path("notes").forEach(note -> notes.accept(note.asText()));
-    return List.of(UserList.read(result.path(NAME).toString(), String[].class));
+    return List.of(UserJson.read(result.path(NAME).toString(), String[].class));
   }
 }

@@ -1,8 +1,16 @@
 /**
- * The cluster's list of users: its replica on each node, and its changes.
+ * The cluster's list of users.
  *
- * <p>The list is no Raft group, because it must work with any roles, and before a node has found a
- * leader. Each user is a register in the manner of Attiya, Bar-Noy and Dolev: a change reads a
- * majority of the voters, and writes a higher version to a majority. Anti-entropy reaches the rest.
+ * <p>The list is the state of a Raft group on all voters ({@code UserMachine}), which the first
+ * user founds. Each node keeps a copy in its own journal, so that logins need no majority. Its actor
+ * has these states:
+ *
+ * <pre>
+ * recovering ─► unknown ─► without users      UserDiscovery
+ *      └───────────┴─────────────┴─► following    UserFollower
+ * </pre>
+ *
+ * <p>A node without users sends nothing, and trusts its journal at the next start. So the first user
+ * is added only after every node has stored that it follows ({@code UserChanger}).
  */
 package dev.troupe.app.users;

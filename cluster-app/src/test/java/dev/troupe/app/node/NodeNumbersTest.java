@@ -25,8 +25,21 @@ class NodeNumbersTest {
             "972 node.NonVoterList$Entry",
             "973 node.NonVoterList$Entries",
             "975 gfs.LostChunks",
-            "74980 users.UserReplica$Copy",
-            "74981 users.UserReplica$Exchange",
-            "74982 users.UserReplica$Digest");
+            "74983 users.UserList",
+"74984 users.UserChange",
+"74985 users.UserChange$Kind",
+"74986 users.UserMachine$Seed",
+"74987 users.UserMachine$Change",
+"74988 users.UserMachine$Outcome",
+"74989 users.UserMachine$Read",
+"74990 users.UserMachine$Latest",
+"74991 users.UserJournal$Copy",
+"74992 users.UserProtocol$Inquire",
+"74993 users.UserProtocol$NoGroup",
+"74994 users.UserProtocol$GroupExists",
+"74995 users.UserProtocol$Fetch",
+"74996 users.UserProtocol$Fetched",
+"74997 users.UserProtocol$Refresh",
+"74998 users.UserProtocol$Refreshed");
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.net.users;
 
+import dev.troupe.kryo.Growing;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
@@ -11,6 +12,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param folder the right holds there and below; {@code /} for the whole system
  */
 @InternalApi
+@Growing
 public record Right(String system, String folder, boolean write) {
   /** The folder of a right to a whole system. */
   public static final String ROOT = "/";

@@ -1,5 +1,6 @@
 package dev.troupe.net.users;
 
+import dev.troupe.kryo.Growing;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
@@ -12,6 +13,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param sshKeys fingerprints, as {@code ssh-keygen -l} prints them
  */
 @InternalApi
+@Growing
 public record User(
     String name, boolean admin, List<Right> rights, List<Verifier> secrets, List<String> sshKeys) {
   private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_.-]{0,31}");

@@ -1,5 +1,6 @@
 package dev.troupe.net.users;
 
+import java.util.concurrent.TimeUnit;
 import com.typesafe.config.Config;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class Users implements Extension {
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
   private static final String ALWAYS = "troupe.clients.login-required";
+  private static final int WAIT_SECONDS = 10;
   private static final ExtensionId<Users> ID =
       new ExtensionId<>() {
         @Override
@@ -85,7 +87,7 @@ public final class Users implements Extension {
     return view.known();
   }
 
-  /** Completes once they {@link #areKnown}. The caller may end its wait by completing it. */
+  /** Completes once they {@link #areKnown}, or after ten seconds. A port turns its clients away if they are still unknown then. The caller may end its wait earlier by completing it. */
   public CompletableFuture<Void> whenKnown() {
     CompletableFuture<Void> known = new CompletableFuture<>();
     Runnable check =
@@ -97,7 +99,7 @@ public final class Users implements Extension {
     Runnable cancel = onChange(check);
     var unused = known.whenComplete((done, failure) -> cancel.run());
     check.run();
-    return known;
+    return known.completeOnTimeout(null, WAIT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Checks a name and its secret. */

@@ -1,5 +1,6 @@
 package dev.troupe.net.users;
 
+import dev.troupe.kryo.Growing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.GeneralSecurityException;
@@ -26,6 +27,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param s3Secret the secret of its {@link AccessKey}
  */
 @InternalApi
+@Growing
 public record Verifier(
     String sha256,
     String scramStoredKey,

@@ -1,0 +1,33 @@
+package dev.troupe.app.users;
+
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.annotation.InternalApi;
+import dev.troupe.raft.typed.RaftBehavior;
+import dev.troupe.raft.typed.RaftRef;
+/** A node as its actor for the users sees it. Nodes are named by their addresses. */
+@InternalApi
+public interface UserHost {
+  String self();
+
+  boolean votes();
+
+  /** Whether the first user may have been added without this node. */
+  boolean mayHaveBeenLeftOut();
+
+  /** The nodes that it asks. A voter is among them itself. */
+  SortedSet<String> voters();
+
+  /** All nodes that it knows. */
+  SortedSet<String> peers();
+
+  /** Whether the cluster has no users if these nodes all know of none. */
+  boolean areAllFounders(Set<String> nodes);
+
+  /** The nodes that may have started before this one. It may block. */
+  Set<String> mayBeRunning();
+
+  /** Starts this voter's member of the group, once the node's services run. */
+  CompletableFuture<RaftRef> startMember(RaftBehavior<?> behavior);
+}

@@ -1,0 +1,92 @@
+package dev.troupe.app.users;
+
+import java.time.Duration;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.EventRejectedException;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import dev.troupe.kryo.Growing;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.app.users.UserProtocol.Stored;
+/**
+ * Keeps a node's copy of the list in its own journal. It is an actor of its own, so that a removal
+ * holds at the ports even while the disk fails.
+ */
+final class UserJournal extends EventSourcedBehavior<UserJournal.Copy, UserJournal.Copy, UserJournal.Copy> {
+  private static final int EVENTS_PER_SNAPSHOT = 10;
+  private static final BackoffSupervisorStrategy BACKOFF =
+      SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(10), 0);
+
+  /**
+   * The command, the event and the state.
+   *
+   * @param follows the cluster has the users' group
+   */
+  @Growing
+  record Copy(boolean follows, UserList list) implements KryoMessage {
+    static final Copy UNKNOWN = new Copy(false, UserList.BLANK);
+    static final Copy NO_USERS = new Copy(false, UserList.NONE);
+  }
+
+  private final UserSetup setup;
+  private final ActorRef<UserProtocol> parent;
+
+  private UserJournal(UserSetup setup, ActorRef<UserProtocol> parent) {
+    super(PersistenceId.ofUniqueId("node-users"), BACKOFF);
+    this.setup = setup;
+    this.parent = parent;
+  }
+
+  static Behavior<Copy> create(UserSetup setup, ActorRef<UserProtocol> parent) {
+    return Behaviors.supervise(new UserJournal(setup, parent)).onFailure(EventRejectedException.class, BACKOFF);
+  }
+
+  @Override
+  public String journalPluginId() {
+    return setup.journalPlugin();
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return setup.snapshotPlugin();
+  }
+
+  @Override
+  public Copy emptyState() {
+    return Copy.UNKNOWN;
+  }
+
+  @Override
+  public CommandHandler<Copy, Copy, Copy> commandHandler() {
+    return (stored, next) ->
+        next.equals(stored) ? Effect().none() : Effect().persist(next).thenRun(this::report);
+  }
+
+  @Override
+  public EventHandler<Copy, Copy> eventHandler() {
+    return (stored, next) -> next;
+  }
+
+  @Override
+  public SignalHandler<Copy> signalHandler() {
+    return newSignalHandlerBuilder().onSignal(RecoveryCompleted.instance(), this::report).build();
+  }
+
+  @Override
+  public RetentionCriteria retentionCriteria() {
+    return RetentionCriteria.snapshotEvery(EVENTS_PER_SNAPSHOT, 1).withDeleteEventsOnSnapshot();
+  }
+
+  private void report(Copy stored) {
+    parent.tell(new Stored(stored));
+  }
+}
