@@ -4,6 +4,7 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.users.UsersClient;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
@@ -31,8 +32,13 @@ public record RoleVoters(String group, String role) {
   /** ZooKeeper's own group. Only the released API keeps it here. */
   public static final RoleVoters ZOOKEEPER = new RoleVoters("zookeeper", "zookeeper");
 
+  /** In place of a role, for a group in which all voters vote. */
+  private static final String ANY_ROLE = "";
+
+  static final RoleVoters USERS = new RoleVoters(UsersClient.NAME, ANY_ROLE);
+
   static final List<String> GROUPS =
-      Stream.concat(Stream.of(MasterGroup.NAME), ServiceSpecs.withOwnGroup().stream()).toList();
+      Stream.concat(Stream.of(MasterGroup.NAME, UsersClient.NAME), ServiceSpecs.withOwnGroup().stream()).toList();
 
   private static final Duration STORE_RECOVERY = Duration.ofMinutes(2);
 
@@ -71,7 +77,8 @@ public record RoleVoters(String group, String role) {
           founders(
               node,
               RoleGroup.find(groups, ClusterView.STORE)
-                  .map(RaftStatus::configuration)
+.filter(store -> !store.hasUnknownStorage()) // it may be replaying old members
+.map(RaftStatus::configuration)
                   .orElse(Configuration.NONE)));
       try {
         if (!voters.isEmpty()) {
@@ -97,7 +104,7 @@ public record RoleVoters(String group, String role) {
     SortedMap<String, String> voters = new TreeMap<>(store.voters());
     for (Member member : node.members().values()) {
       boolean joins = node.joins() && member.name().equals(node.name());
-      if (!member.roles().contains(role)) {
+      if (!role.equals(ANY_ROLE) && !member.roles().contains(role)) {
         voters.remove(member.name());
       } else if (!joins && (store.isEmpty() || !member.roles().contains(StoreService.NAME))) {
         voters.put(member.name(), member.address());
@@ -168,7 +175,9 @@ public record RoleVoters(String group, String role) {
   /** By what a node says of itself, else by the settings; a node that neither knows plays all. */
   static boolean plays(
       NodeSettings node, Map<String, ClusterDirectory.Node> seen, String name, String role) {
-    if (seen.containsKey(name)) {
+    if (role.equals(ANY_ROLE)) {
+      return true;
+    } else if (seen.containsKey(name)) {
       return seen.get(name).roles().contains(role);
     }
     return !node.members().containsKey(name) || node.members().get(name).roles().contains(role);

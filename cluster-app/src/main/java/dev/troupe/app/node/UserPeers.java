@@ -59,7 +59,6 @@ record UserPeers(ActorSystem<?> system, NodeSettings settings) implements UserHo
   @Override
   public Set<String> mayBeRunning() {
     Set<String> running = new HashSet<>();
-    seeds().service().ifPresent(running::add);
     configured()
         .filter(it -> settings.tls().isPresent() || !Ports.isFree(it.host(), it.port()))
         .forEach(it -> running.add(it.address()));

@@ -83,7 +83,7 @@ final class UserDiscovery {
   private Behavior<UserProtocol> unknown(Set<String> running) {
     if (host.areAllFounders(uninformed)) {
       return withoutUsers();
-    } else if (uninformed.containsAll(running)) {
+    } else if (host.votes() && uninformed.containsAll(running)) {
       // No running node has protected data, so clients may hear that a majority is missing.
       setup.ports().accept(Optional.of(UserList.NONE));
     }

@@ -25,7 +25,7 @@ public interface UserHost {
   /** Whether the cluster has no users if these nodes all know of none. */
   boolean areAllFounders(Set<String> nodes);
 
-  /** The nodes that may have started before this one. It may block. */
+  /** The voters that may have started before this one. It may block. */
   Set<String> mayBeRunning();
 
   /** Starts this voter's member of the group, once the node's services run. */

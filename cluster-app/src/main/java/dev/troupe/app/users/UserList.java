@@ -40,8 +40,4 @@ record UserList(long id, List<User> users, boolean open) implements KryoMessage 
   boolean hasHadUsers() {
     return id >= FIRST_DRAWN_ID;
   }
-
-  Optional<User> find(String name) {
-    return users.stream().filter(user -> user.name().equals(name)).findAny();
-  }
 }

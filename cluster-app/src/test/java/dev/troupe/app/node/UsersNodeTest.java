@@ -1,9 +1,11 @@
 package dev.troupe.app.node;
 
+import java.io.IOException;
 import static dev.troupe.app.node.NodesInThisJvm.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.users.Credential;
 import dev.troupe.net.users.Users;
@@ -28,7 +30,11 @@ class UsersNodeTest {
 
   private void up(int count, String roles) {
     NodesInThisJvm.configure(data, "troupe.node.roles = [" + roles + "]");
-    nodes = NodesInThisJvm.prepare(data, count, AllServices::start);
+    up(NodesInThisJvm.prepare(data, count, AllServices::start));
+  }
+
+  private void up(NodesInThisJvm prepared) {
+    nodes = prepared;
     nodes.up();
     nodes.remember();
     troupe = new Commands(data);
@@ -75,6 +81,9 @@ class UsersNodeTest {
 
     Credential renewed = secret("new-secret ann");
     assertThat(status("GET /", basic(reader))).isEqualTo(200);
+    Path file = Files.writeString(data.resolve("ann.user"), renewed.text());
+    String[] key = troupe.run(0, "users", "s3-key", file.toString()).split("[=\n]", -1);
+    assertThat(users(0).byAccessKey(key[1]).orElseThrow().key().secret()).isEqualTo(key[3]);
     troupe.run(0, "users", "drop-old-secret", "ann");
     assertThat(status("GET /", basic(reader))).isEqualTo(401);
 
@@ -126,24 +135,103 @@ class UsersNodeTest {
   }
 
   @Test
-  void aNodeThatHasLostItsListStaysClosedUntilItLearnsIt() throws Exception {
+  void aNodeKeepsItsUsersWithoutAMajorityAndStaysClosedWithoutItsJournal() throws Exception {
     up(2, "store");
-    await(() -> users(0).areKnown() && users(1).areKnown());
     Credential ann = secret("add ann --write store");
     assertThat(users(0).byToken(ann.secret())).isPresent();
     assertThat(users(1).byToken(ann.secret())).isPresent();
-    Path list = nodes.places().get(0).data().resolve("users.json");
-    assertThat(list).content().contains("ann").doesNotContain(ann.secret());
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(list)))
-        .isEqualTo("rw-------");
 
     nodes.stop();
-    Files.delete(list);
-    nodes.start(0);
-    assertThat(users(0).areKnown()).isFalse();
-    assertThat(users(0).areRequired()).isTrue();
     nodes.start(1);
-    await(() -> users(0).byToken(ann.secret()).isPresent());
+    await(() -> users(1).byToken(ann.secret()).isPresent());
+    nodes.stop(1);
+    lose(0, "journal", "snapshots");
+    nodes.start(0);
+    assertThat(users(0).areRequired()).isTrue();
+    assertThat(status("GET /")).isEqualTo(503);
+  }
+
+  @Test
+  @Tag("soak")
+  void theGroupFollowsTheMembersAndOutlivesALostDisk() throws Exception {
+    up(3, "store");
+    Credential ann = secret("add ann --admin");
+    nodes.stop(2);
+    wipe(2);
+    nodes.start(2);
+    awaitClosed(2, ann);
+    await(() -> group(2).path("ready").asBoolean());
+
+    Place added = nodes.join();
+    awaitClosed(3, ann);
+    troupe.run(0, "members", "add", "n4", "127.0.0.1:" + Commands.get(added, "/status").at("/ports/cluster"));
+    await(() -> group(1).path("voters").has("n4"));
+    troupe.run(0, "members", "remove", "n1");
+    await(() -> !group(1).path("voters").has("n1"));
+    nodes.stop(0);
+    assertThat(users(3).byToken(secret("add bob --admin").secret())).isPresent();
+  }
+
+  @Test
+  @Tag("soak")
+  void theSurvivorOfALostMajorityBringsTheUsersBack() throws Exception {
+    up(3, "store");
+    Credential ann = secret("add ann --admin");
+    nodes.stop();
+    wipe(1);
+    wipe(2);
+    List.of(0, 1, 2).forEach(nodes::start);
+    await(() -> group(1).has("ready") && group(2).has("ready"));
+    assertThat(users(1).areKnown()).isFalse();
+
+    nodes.stop(0);
+    NodesInThisJvm.configure(
+        data, "troupe.node.roles = [store], troupe.raft.membership.trust-unknown-storage = on");
+    nodes.start(0);
+    awaitClosed(1, ann);
+    awaitClosed(2, ann);
+    secret("add bob --admin");
+  }
+
+  @Test
+  @Tag("soak")
+  void aClusterWithoutTheStoreTellsItsNodeWithoutAVote() throws Exception {
+    NodesInThisJvm.configure(data, "troupe.node.roles = [gfs]");
+    up(NodesInThisJvm.prepare(data, 1, 1));
+    Credential ann = secret("add ann --admin");
+    assertThat(users(1).byToken(ann.secret())).isPresent();
+    nodes.stop(1);
+    wipe(1);
+    nodes.start(1);
+    awaitClosed(1, ann);
+  }
+
+  /** Waits until the node knows the user, and checks that it is never open meanwhile. */
+  private void awaitClosed(int node, Credential user) {
+    await(
+        () -> {
+          assertThat(users(node).areRequired()).isTrue();
+          return users(node).byToken(user.secret()).isPresent();
+        });
+  }
+
+  private JsonNode group(int node) {
+    await(() -> nodes.anySystem(node).isPresent());
+    return Commands.get(nodes.places().get(node), "/status").at("/services/users");
+  }
+
+  private void wipe(int node) throws IOException {
+    lose(node, nodes.places().get(node).data().toFile().list((in, name) -> !name.equals("node.conf")));
+  }
+
+  private void lose(int node, String... names) throws IOException {
+    Path away = Files.createTempDirectory(data, "lost");
+    for (String name : names) {
+      Path file = nodes.places().get(node).data().resolve(name);
+      if (Files.exists(file)) {
+        Files.move(file, away.resolve(name));
+      }
+    }
   }
 
   @Test
@@ -164,7 +252,7 @@ class UsersNodeTest {
     assertThat(troupe.run(3, "users", "add", "eve", "--admin")).contains("nothing was changed");
     nodes.start(2);
     assertThat(users(2).areRequired()).isTrue();
-    await(() -> users(2).byToken(ann.secret()).isEmpty());
+    await(() -> users(2).areKnown() && users(2).byToken(ann.secret()).isEmpty());
   }
 
   private Users users(int node) {

@@ -1,5 +1,6 @@
 package dev.troupe.app.users;
 
+import dev.troupe.net.users.Verifier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,54 +19,39 @@ import org.junit.jupiter.api.io.TempDir;
 class UserRulesTest {
   private static final User ANN = User.administrator("ann", "first");
   private static final User BOB = User.of("bob", "second", Right.parse("gfs:/b", true));
-  private static final UserList BOTH = after(UserList.seed(ANN), Kind.ADD, BOB);
+  private static final UserList SEED = UserList.seed(new Credential("ann", "first").seed());
+  private static final UserList BOTH = after(SEED, Kind.ADD, BOB);
 
   private static UserList after(UserList list, Kind kind, User... users) {
-    return list.merge(UserRules.decide(list, new UserChange(kind, List.of(users))));
+    return UserRules.decide(list, new UserChange(kind, List.of(users)), UserList.FIRST_DRAWN_ID);
   }
 
   @Test
-  void aRemovalWinsOverTheSeedAndOverConcurrentChanges() {
-    UserList changed = after(after(BOTH, Kind.NEW_SECRET, ANN), Kind.SET_RIGHTS, ANN);
-    UserList all = after(BOTH, Kind.REMOVE, ANN).merge(changed).merge(UserList.seed(ANN));
-    assertThat(all.users()).containsExactly(BOB);
-    assertThat(after(all, Kind.ADD, ANN).users()).containsExactly(ANN, BOB);
+  void aSeedCountsOnlyBeforeTheFirstUser() {
+    assertThat(UserRules.seeded(UserList.BLANK, SEED).users()).containsExactly(ANN);
+    assertThat(UserRules.seeded(UserList.NONE, SEED)).isEqualTo(SEED);
+    assertThat(UserRules.seeded(SEED, UserList.NONE)).isEqualTo(SEED);
+    assertThat(UserRules.seeded(after(SEED, Kind.REMOVE_AND_OPEN, ANN), SEED).users()).isEmpty();
   }
 
   @Test
-  void anotherUsersRemovalDoesNotBringARemovedOneBack() {
-    UserList elsewhere = after(after(BOTH, Kind.REMOVE, BOB), Kind.SET_RIGHTS, ANN);
-    assertThat(after(BOTH, Kind.REMOVE, ANN).merge(elsewhere).find("ann")).isEmpty();
+  void aFullListRefusesMore() {
+    User large = new User("eve", false, List.of(), List.of(), List.of("k".repeat(600_000)));
+    assertThatThrownBy(() -> after(BOTH, Kind.ADD, large)).hasMessageContaining("full");
   }
 
   @Test
-  void theLaterOfTwoRacingChangesFailsWhicheverPrevails() {
-    UserList one = BOTH.putting(List.of(User.of("bob", "one")));
-    UserList other = BOTH.putting(List.of(User.of("bob", "other")));
-    assertThatThrownBy(() -> UserRules.requireNoRace(BOTH, one, other)).hasMessageContaining("bob");
-    assertThatThrownBy(() -> UserRules.requireNoRace(BOTH, other, one)).hasMessageContaining("bob");
-    for (UserList former : List.of(UserList.EMPTY, BOTH, one, after(BOTH, Kind.REMOVE, ANN))) {
-      UserRules.requireNoRace(BOTH, one, former);
-      UserRules.requireNoRace(BOTH, BOTH.removing("bob", false), former);
-    }
-  }
-
-  @Test
-  void aLostListOpensNothing(@TempDir Path data) throws IOException {
-    UserFiles files = new UserFiles(data);
-    assertThat(files.read().demandsLogin()).isFalse();
-    files.renewCredential();
-    assertThat(files.read().demandsLogin()).isTrue();
-    UserList opened = after(UserList.seed(ANN), Kind.REMOVE_AND_OPEN, ANN);
-    assertThat(files.read().merge(opened).demandsLogin()).isFalse();
+  void aListPrintsNoSecret() {
+    Verifier secret = ANN.secrets().get(0);
+    assertThat(BOTH.toString()).doesNotContain(secret.s3Secret(), secret.digestMd5());
   }
 
   @Test
   void onlyAnExplicitWishOpensTheCluster() {
     UserList one = after(BOTH, Kind.REMOVE, ANN);
     assertThatThrownBy(() -> after(one, Kind.REMOVE, BOB)).hasMessageContaining("--open");
-    assertThat(one.merge(after(BOTH, Kind.REMOVE, BOB)).demandsLogin()).isTrue();
-    assertThat(after(one, Kind.REMOVE_AND_OPEN, BOB).demandsLogin()).isFalse();
+    assertThat(after(UserList.BLANK, Kind.RESTORE).open()).isFalse();
+    assertThat(after(one, Kind.REMOVE_AND_OPEN, BOB).open()).isTrue();
   }
 
   @Test
@@ -74,32 +60,16 @@ class UserRulesTest {
     UserList two = after(BOTH, Kind.NEW_SECRET, renewed);
     assertThatThrownBy(() -> after(two, Kind.NEW_SECRET, BOB)).hasMessageContaining("two secrets");
     assertThat(after(two, Kind.RESTORE, ANN, BOB)).isEqualTo(two);
-    assertThat(after(two, Kind.DROP_OLD_SECRET, BOB).find("bob"))
-        .contains(new User("bob", false, BOB.rights(), renewed.secrets(), List.of()));
-  }
-
-  @Test
-  void copiesConvergeInAnyOrder() {
-    Random random = new Random(1);
-    List<UserList> copies = new ArrayList<>(List.of(BOTH));
-    for (int i = 0; i < 100; i++) {
-      UserList old = copies.get(random.nextInt(copies.size()));
-      User user = new User("u" + random.nextInt(4), false, List.of(), List.of(), List.of("k" + i));
-      copies.add(
-          old.merge(i % 9 == 0 ? old.removing(user.name(), false) : old.putting(List.of(user))));
-      UserList merged = copies.stream().reduce(UserList.EMPTY, UserList::merge);
-      Collections.shuffle(copies, random);
-      assertThat(copies.stream().reduce(UserList::merge)).contains(UserList.parse(merged.text()));
-    }
+    assertThat(after(two, Kind.DROP_OLD_SECRET, BOB).users()).contains(new User("bob", false, BOB.rights(), renewed.secrets(), List.of()));
   }
 
   @Test
   void aTruncatedListIsRefusedWithoutBeingQuoted() {
-    String text = BOTH.text();
+    String text = UserJson.write(BOTH.users());
     assertThat(text).doesNotContain("first", "second");
     for (int end = 0; end < text.length(); end += 13) {
       String part = text.substring(0, end);
-      assertThatThrownBy(() -> UserList.read(part, UserList.class))
+      assertThatThrownBy(() -> UserList.seed(part))
           .hasMessage("this is not the JSON of Troupe's users");
     }
   }

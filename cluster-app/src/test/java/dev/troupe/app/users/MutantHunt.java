@@ -1,0 +1,29 @@
+package dev.troupe.app.users;
+
+import java.nio.file.Path;
+import dev.troupe.testkit.mutant.MutantList;
+import dev.troupe.testkit.mutant.Probe;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+/** {@code mvn -Pmutants verify -pl cluster-app -am}; {@link MutantList} has the options. */
+class MutantHunt {
+  static final MutantList MISTAKES =
+      new MutantList(
+          Path.of("src/test/resources/user-mutants.txt"),
+          Path.of("src/main/java/dev/troupe/app/users"),
+          MutantHunt.class);
+
+  @Test
+  void eachMistakeIsNoticed(@TempDir Path scratch) throws Exception {
+    assertThat(MISTAKES.hunt(scratch)).isEmpty();
+  }
+
+  /** In the JVM of one mutant. */
+  public static void main(String[] args) {
+    for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
+      Probe.simulate("UserSimulationTest", seed, UserWorld::play);
+    }
+    Probe.survived();
+  }
+}

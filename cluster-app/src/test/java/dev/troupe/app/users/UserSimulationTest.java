@@ -1,0 +1,35 @@
+package dev.troupe.app.users;
+
+import java.util.stream.LongStream;
+import java.io.IOException;
+import dev.troupe.testkit.sim.SimSeeds;
+import dev.troupe.testkit.mutant.Mutant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import static org.assertj.core.api.Assertions.assertThat;
+class UserSimulationTest {
+  static LongStream seeds() {
+    return SimSeeds.upTo(2);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void theListSurvivesRacesAndFaults(long seed) {
+    UserWorld.play(seed);
+  }
+
+  @Test
+  @Tag("soak")
+  void manySeeds() {
+    SimSeeds.upTo(40).forEach(UserWorld::play);
+  }
+
+  @Test
+  void eachMutantStillHasItsPlaceInTheSources() throws IOException {
+    for (Mutant mutant : MutantHunt.MISTAKES.read()) {
+      assertThat(mutant.source()).contains(mutant.instead());
+    }
+  }
+}
