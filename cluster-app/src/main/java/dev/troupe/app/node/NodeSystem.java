@@ -3,7 +3,6 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.users.ClusterUsers;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;

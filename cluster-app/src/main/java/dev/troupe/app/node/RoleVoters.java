@@ -38,7 +38,9 @@ public record RoleVoters(String group, String role) {
   static final RoleVoters USERS = new RoleVoters(UsersClient.NAME, ANY_ROLE);
 
   static final List<String> GROUPS =
-      Stream.concat(Stream.of(MasterGroup.NAME, UsersClient.NAME), ServiceSpecs.withOwnGroup().stream()).toList();
+      Stream.concat(
+              Stream.of(MasterGroup.NAME, UsersClient.NAME), ServiceSpecs.withOwnGroup().stream())
+          .toList();
 
   private static final Duration STORE_RECOVERY = Duration.ofMinutes(2);
 
@@ -77,8 +79,8 @@ public record RoleVoters(String group, String role) {
           founders(
               node,
               RoleGroup.find(groups, ClusterView.STORE)
-.filter(store -> !store.hasUnknownStorage()) // it may be replaying old members
-.map(RaftStatus::configuration)
+                  .filter(store -> !store.hasUnknownStorage()) // it may be replaying old members
+                  .map(RaftStatus::configuration)
                   .orElse(Configuration.NONE)));
       try {
         if (!voters.isEmpty()) {

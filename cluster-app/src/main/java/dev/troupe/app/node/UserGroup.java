@@ -1,19 +1,19 @@
 package dev.troupe.app.node;
 
+import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.typed.RaftBehavior;
+import dev.troupe.raft.typed.RaftRef;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import java.io.IOException;
-import org.slf4j.LoggerFactory;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import dev.troupe.raft.typed.RaftBehavior;
-import dev.troupe.raft.typed.RaftRef;
-import dev.troupe.raft.RaftStatus;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
+import org.slf4j.LoggerFactory;
 
 /** This voter's member of the group with the list of users. It starts with the first user. */
 final class UserGroup implements Extension, NodeService.Running {

@@ -1,18 +1,18 @@
 package dev.troupe.app.node;
 
-import java.util.Set;
-import java.util.HashSet;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import org.apache.pekko.actor.typed.ActorSystem;
-import dev.troupe.raft.typed.RaftBehavior;
-import dev.troupe.raft.typed.RaftRef;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.users.UserHost;
 import dev.troupe.cluster.Directory;
+import dev.troupe.raft.typed.RaftBehavior;
+import dev.troupe.raft.typed.RaftRef;
+import java.nio.file.Files;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /** Describes a node and its peers to its actor for the users. */
@@ -82,7 +82,8 @@ record UserPeers(ActorSystem<?> system, NodeSettings settings) implements UserHo
 
   private Stream<Seeds.Seed> configured() {
     return votes()
-        ? settings.members().values().stream().map(it -> new Seeds.Seed(it.host(), it.clusterPort()))
+        ? settings.members().values().stream()
+            .map(it -> new Seeds.Seed(it.host(), it.clusterPort()))
         : seeds().listed().stream();
   }
 

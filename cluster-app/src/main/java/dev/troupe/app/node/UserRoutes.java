@@ -1,7 +1,5 @@
 package dev.troupe.app.node;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,14 +7,12 @@ import dev.troupe.app.node.LongCalls.Call;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.net.users.Login;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadFactory;
-import java.util.function.Function;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The routes below {@code /users}. Before the first user they demand the secret in the node's

@@ -7,13 +7,13 @@
  *   <li>{@code node.conf} has the settings, if {@code up} wrote them.
  *   <li>{@code node.lock} locks the folder. {@code node.pid} has the pid and its start time since
  *       boot, so that neither a recycled pid nor a clock step misleads {@code down}.
- *   <li>{@code masters.founders}, {@code zookeeper.founders}, {@code users.founders} and {@code store.groups} list the
- *       first voters of those groups. {@code store.joined} marks an added node.
+ *   <li>{@code masters.founders}, {@code zookeeper.founders}, {@code users.founders} and {@code
+ *       store.groups} list the first voters of those groups. {@code store.joined} marks an added
+ *       node.
  *   <li>{@code store.revision-N} and {@code zookeeper.longWrites} mark that all members understand
  *       newer commands, or writes of over 1 MiB.
  *   <li>{@code craq.secret}, {@code aurora.secret} and {@code vm.secret} admit commands.
- *   <li>{@code node.user} has the login of local
- *       commands.
+ *   <li>{@code node.user} has the login of local commands.
  *   <li>A voter has {@code voter-id}, by which other nodes recognise their cluster, and {@code
  *       non-voters.json}, which lists those that hold data or were removed.
  *   <li>A node without a vote has the voters' addresses in {@code voters}, their ids in {@code

@@ -1,28 +1,29 @@
 package dev.troupe.app.users;
 
-import java.util.List;
-import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
+import dev.troupe.app.users.UserProtocol.ChangeUsers;
+import dev.troupe.app.users.UserProtocol.GroupExists;
+import dev.troupe.app.users.UserProtocol.ListUsers;
+import dev.troupe.journal.TroupeJournal;
+import dev.troupe.net.users.User;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.apache.pekko.annotation.InternalApi;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import dev.troupe.net.users.User;
-import dev.troupe.net.users.Users;
-import dev.troupe.journal.TroupeJournal;
-import dev.troupe.app.users.UserProtocol.GroupExists;
-import dev.troupe.app.users.UserProtocol.ListUsers;
-import dev.troupe.app.users.UserProtocol.ChangeUsers;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Starts a node's actor for the users, and reads and changes the list through it. */
 @InternalApi
 public final class ClusterUsers {
@@ -62,7 +63,8 @@ public final class ClusterUsers {
     }
 
     static TooFewNodes noMajority(String effect) {
-      return new TooFewNodes("the users need a majority of the voters; see `troupe status`" + effect);
+      return new TooFewNodes(
+          "the users need a majority of the voters; see `troupe status`" + effect);
     }
   }
 
@@ -75,7 +77,8 @@ public final class ClusterUsers {
   }
 
   /** Call it before any port opens, and before the node speaks to another one. */
-  public static ClusterUsers start(ActorSystem<?> system, UserHost host, Path data) throws IOException {
+  public static ClusterUsers start(ActorSystem<?> system, UserHost host, Path data)
+      throws IOException {
     UserList seed = seed(system.settings().config().getString(SEED_FILE));
     TroupeJournal.get(system); // a damaged one ends the start, rather than the actor
     PortUsers ports = new PortUsers(Users.get(system), data);
@@ -95,7 +98,9 @@ public final class ClusterUsers {
           .filter(peer -> !peer.equals(host.self()))
           .forEach(peer -> setup.send(peer, new GroupExists(true)));
     }
-    system.scheduler().scheduleOnce(USUAL_WAIT, () -> warnIfUnknown(system), system.executionContext());
+    system
+        .scheduler()
+        .scheduleOnce(USUAL_WAIT, () -> warnIfUnknown(system), system.executionContext());
     return new ClusterUsers(
         system,
         system.systemActorOf(

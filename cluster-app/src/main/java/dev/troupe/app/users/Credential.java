@@ -1,8 +1,8 @@
 package dev.troupe.app.users;
 
-import java.util.List;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Verifier;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 

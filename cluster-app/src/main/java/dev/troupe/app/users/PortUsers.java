@@ -1,18 +1,19 @@
 package dev.troupe.app.users;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import dev.troupe.app.ops.CommandUser;
+import dev.troupe.app.ops.Disk;
+import dev.troupe.net.users.User;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import dev.troupe.net.users.User;
-import dev.troupe.net.users.Users;
-import dev.troupe.app.ops.CommandUser;
-import dev.troupe.app.ops.Disk;
+
 /** Gives the ports the list, with an administrator for the commands of the node's own account. */
 final class PortUsers {
   private static final Logger LOG = LoggerFactory.getLogger(PortUsers.class);
@@ -67,7 +68,8 @@ final class PortUsers {
       Path draft = Disk.createFolders(data).resolve(file.getFileName() + ".new");
       Files.deleteIfExists(draft);
       Files.createFile(
-          draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+          draft,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       Disk.replace(file, credential.text() + "\n");
     } catch (IOException e) {
       LOG.warn("cannot write {}: {}", file, e.toString());

@@ -1,28 +1,29 @@
 package dev.troupe.app.users;
 
+import dev.troupe.app.users.ClusterUsers.TooFewNodes;
+import dev.troupe.app.users.UserMachine.Change;
+import dev.troupe.app.users.UserMachine.Outcome;
+import dev.troupe.app.users.UserMachine.Read;
+import dev.troupe.app.users.UserProtocol.ChangeUsers;
+import dev.troupe.app.users.UserProtocol.Refresh;
+import dev.troupe.app.users.UserProtocol.Refreshed;
+import dev.troupe.app.users.UserProtocol.Tick;
+import dev.troupe.raft.typed.RaftRef;
+import dev.troupe.raft.typed.RaftRequest;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.SortedMap;
-import java.util.ArrayList;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import dev.troupe.raft.typed.RaftRef;
-import dev.troupe.raft.typed.RaftRequest;
-import dev.troupe.app.users.UserMachine.Change;
-import dev.troupe.app.users.UserMachine.Outcome;
-import dev.troupe.app.users.UserMachine.Read;
-import dev.troupe.app.users.ClusterUsers.TooFewNodes;
-import dev.troupe.app.users.UserProtocol.Refresh;
-import dev.troupe.app.users.UserProtocol.Refreshed;
-import dev.troupe.app.users.UserProtocol.ChangeUsers;
-import dev.troupe.app.users.UserProtocol.Tick;
+
 /** Commits one change, and then waits until it holds on the nodes. */
 final class UserChanger {
   private static final Duration RESEND = Duration.ofMillis(250);
@@ -105,7 +106,8 @@ final class UserChanger {
     timers.startSingleTimer(Timeout.INSTANCE, STEP_LIMIT);
     context.pipeToSelf(
         group.thenCompose(member -> member.ask(question, STEP_LIMIT)),
-        (reply, failure) -> failure == null ? new Replied(() -> next.apply(reply)) : Timeout.INSTANCE);
+        (reply, failure) ->
+            failure == null ? new Replied(() -> next.apply(reply)) : Timeout.INSTANCE);
     return Behaviors.receive(UserProtocol.class)
         .onMessage(Replied.class, replied -> replied.next().get())
         .onMessageEquals(
@@ -129,7 +131,8 @@ final class UserChanger {
         .onMessageEquals(
             Tick.INSTANCE,
             () -> {
-              awaited.forEach((node, at) -> setup.send(at, new Refresh(setup.host().self(), round, node)));
+              awaited.forEach(
+                  (node, at) -> setup.send(at, new Refresh(setup.host().self(), round, node)));
               return Behaviors.same();
             })
         .onMessage(
@@ -159,7 +162,9 @@ final class UserChanger {
     if (outcome.refusal().isPresent()) {
       request.result().completeExceptionally(new IllegalStateException(outcome.refusal().get()));
     } else {
-      request.result().complete(new ClusterUsers.Changed(outcome.users(), outcome.first(), missing));
+      request
+          .result()
+          .complete(new ClusterUsers.Changed(outcome.users(), outcome.first(), missing));
     }
   }
 }

@@ -1,29 +1,30 @@
 package dev.troupe.app.users;
 
-import java.util.List;
-import java.util.Set;
-import java.util.Optional;
-import java.util.HashSet;
+import dev.troupe.app.users.ClusterUsers.TooFewNodes;
+import dev.troupe.app.users.UserJournal.Copy;
+import dev.troupe.app.users.UserMachine.Change;
+import dev.troupe.app.users.UserMachine.Outcome;
+import dev.troupe.app.users.UserProtocol.ChangeUsers;
+import dev.troupe.app.users.UserProtocol.GroupExists;
+import dev.troupe.app.users.UserProtocol.Inquire;
+import dev.troupe.app.users.UserProtocol.ListUsers;
+import dev.troupe.app.users.UserProtocol.NoGroup;
+import dev.troupe.app.users.UserProtocol.Refresh;
+import dev.troupe.app.users.UserProtocol.Request;
+import dev.troupe.app.users.UserProtocol.Stored;
+import dev.troupe.app.users.UserProtocol.Tick;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import dev.troupe.app.users.UserMachine.Change;
-import dev.troupe.app.users.UserMachine.Outcome;
-import dev.troupe.app.users.UserJournal.Copy;
-import dev.troupe.app.users.ClusterUsers.TooFewNodes;
-import dev.troupe.app.users.UserProtocol.Inquire;
-import dev.troupe.app.users.UserProtocol.NoGroup;
-import dev.troupe.app.users.UserProtocol.GroupExists;
-import dev.troupe.app.users.UserProtocol.Refresh;
-import dev.troupe.app.users.UserProtocol.Request;
-import dev.troupe.app.users.UserProtocol.ListUsers;
-import dev.troupe.app.users.UserProtocol.ChangeUsers;
-import dev.troupe.app.users.UserProtocol.Stored;
-import dev.troupe.app.users.UserProtocol.Tick;
+
 /** Finds out whether the cluster has the users' group, and then becomes a {@link UserFollower}. */
 final class UserDiscovery {
   private static final Duration INQUIRE_AGAIN = Duration.ofMillis(250);
@@ -58,7 +59,8 @@ final class UserDiscovery {
   /** Other nodes repeat what it drops. */
   private Behavior<UserProtocol> recovering() {
     return orRefuse(
-        Behaviors.receive(UserProtocol.class).onMessage(Stored.class, it -> onRecovered(it.copy())));
+        Behaviors.receive(UserProtocol.class)
+            .onMessage(Stored.class, it -> onRecovered(it.copy())));
   }
 
   private Behavior<UserProtocol> onRecovered(Copy stored) {
@@ -142,7 +144,9 @@ final class UserDiscovery {
     return state
         .onMessage(
             Request.class,
-            it -> same(() -> it.result().completeExceptionally(new TooFewNodes(ClusterUsers.UNKNOWN))))
+            it ->
+                same(
+                    () -> it.result().completeExceptionally(new TooFewNodes(ClusterUsers.UNKNOWN))))
         .onAnyMessage(other -> Behaviors.same())
         .build();
   }

@@ -1,36 +1,37 @@
 package dev.troupe.app.users;
 
+import dev.troupe.app.users.ClusterUsers.TooFewNodes;
+import dev.troupe.app.users.UserJournal.Copy;
+import dev.troupe.app.users.UserMachine.Latest;
+import dev.troupe.app.users.UserMachine.Read;
+import dev.troupe.app.users.UserMachine.Seed;
+import dev.troupe.app.users.UserProtocol.ChangeUsers;
+import dev.troupe.app.users.UserProtocol.Fetch;
+import dev.troupe.app.users.UserProtocol.Fetched;
+import dev.troupe.app.users.UserProtocol.GroupExists;
+import dev.troupe.app.users.UserProtocol.Inquire;
+import dev.troupe.app.users.UserProtocol.ListUsers;
+import dev.troupe.app.users.UserProtocol.NoGroup;
+import dev.troupe.app.users.UserProtocol.Refresh;
+import dev.troupe.app.users.UserProtocol.Refreshed;
+import dev.troupe.app.users.UserProtocol.Stored;
+import dev.troupe.app.users.UserProtocol.Tick;
+import dev.troupe.raft.typed.RaftRef;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.Optional;
-import java.util.LinkedHashMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import dev.troupe.raft.typed.RaftRef;
-import dev.troupe.app.users.UserMachine.Seed;
-import dev.troupe.app.users.UserMachine.Read;
-import dev.troupe.app.users.UserMachine.Latest;
-import dev.troupe.app.users.UserJournal.Copy;
-import dev.troupe.app.users.ClusterUsers.TooFewNodes;
-import dev.troupe.app.users.UserProtocol.Inquire;
-import dev.troupe.app.users.UserProtocol.NoGroup;
-import dev.troupe.app.users.UserProtocol.GroupExists;
-import dev.troupe.app.users.UserProtocol.Fetch;
-import dev.troupe.app.users.UserProtocol.Fetched;
-import dev.troupe.app.users.UserProtocol.Refresh;
-import dev.troupe.app.users.UserProtocol.Refreshed;
-import dev.troupe.app.users.UserProtocol.ListUsers;
-import dev.troupe.app.users.UserProtocol.ChangeUsers;
-import dev.troupe.app.users.UserProtocol.Stored;
-import dev.troupe.app.users.UserProtocol.Tick;
+
 /**
  * Keeps a node's copy equal to the group's list, and on a voter reads that list for other nodes.
  *
@@ -92,7 +93,8 @@ final class UserFollower extends AbstractBehavior<UserProtocol> {
     journal.tell(copy());
     if (host.votes()) {
       ActorRef<UserProtocol> self = getContext().getSelf();
-      var unused = host.startMember(UserMachine.BEHAVIOR).thenAccept(it -> self.tell(new Started(it)));
+      var unused =
+          host.startMember(UserMachine.BEHAVIOR).thenAccept(it -> self.tell(new Started(it)));
     }
     return onTick();
   }
@@ -224,7 +226,8 @@ final class UserFollower extends AbstractBehavior<UserProtocol> {
     if (group.isDone()) {
       var unused =
           read(fetch.read())
-              .thenAccept(it -> setup.send(fetch.from(), new Fetched(host.self(), fetch.request(), it)));
+              .thenAccept(
+                  it -> setup.send(fetch.from(), new Fetched(host.self(), fetch.request(), it)));
     }
     return this;
   }

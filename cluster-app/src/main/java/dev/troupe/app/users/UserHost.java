@@ -1,11 +1,12 @@
 package dev.troupe.app.users;
 
+import dev.troupe.raft.typed.RaftBehavior;
+import dev.troupe.raft.typed.RaftRef;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.annotation.InternalApi;
-import dev.troupe.raft.typed.RaftBehavior;
-import dev.troupe.raft.typed.RaftRef;
+
 /** A node as its actor for the users sees it. Nodes are named by their addresses. */
 @InternalApi
 public interface UserHost {

@@ -1,27 +1,29 @@
 package dev.troupe.app.users;
 
-import java.time.Duration;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.RecoveryCompleted;
-import org.apache.pekko.persistence.typed.EventRejectedException;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
-import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import dev.troupe.app.users.UserProtocol.Stored;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.app.users.UserProtocol.Stored;
+import java.time.Duration;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.typed.EventRejectedException;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+
 /**
  * Keeps a node's copy of the list in its own journal. It is an actor of its own, so that a removal
  * holds at the ports even while the disk fails.
  */
-final class UserJournal extends EventSourcedBehavior<UserJournal.Copy, UserJournal.Copy, UserJournal.Copy> {
+final class UserJournal
+    extends EventSourcedBehavior<UserJournal.Copy, UserJournal.Copy, UserJournal.Copy> {
   private static final int EVENTS_PER_SNAPSHOT = 10;
   private static final BackoffSupervisorStrategy BACKOFF =
       SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(10), 0);
@@ -47,7 +49,8 @@ final class UserJournal extends EventSourcedBehavior<UserJournal.Copy, UserJourn
   }
 
   static Behavior<Copy> create(UserSetup setup, ActorRef<UserProtocol> parent) {
-    return Behaviors.supervise(new UserJournal(setup, parent)).onFailure(EventRejectedException.class, BACKOFF);
+    return Behaviors.supervise(new UserJournal(setup, parent))
+        .onFailure(EventRejectedException.class, BACKOFF);
   }
 
   @Override

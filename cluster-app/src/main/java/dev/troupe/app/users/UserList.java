@@ -1,16 +1,16 @@
 package dev.troupe.app.users;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.Comparator;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.users.User;
+import java.util.Comparator;
+import java.util.List;
+
 /**
  * One state of the list.
  *
- * @param id tells it from all other states. It is drawn, because a counter would repeat itself after
- *     the loss of a majority
+ * @param id tells it from all other states. It is drawn, because a counter would repeat itself
+ *     after the loss of a majority
  * @param open nobody need log in
  */
 @Growing

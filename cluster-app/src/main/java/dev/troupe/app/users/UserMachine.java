@@ -1,15 +1,16 @@
 package dev.troupe.app.users;
 
-import java.util.List;
-import java.util.Set;
-import java.util.Optional;
-import java.util.HashSet;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.users.User;
 import dev.troupe.raft.typed.RaftBehavior;
 import dev.troupe.raft.typed.RaftEffect;
 import dev.troupe.raft.typed.RaftRequest;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
 /** The replicated actor whose state is the list of users. */
 final class UserMachine {
   static final RaftBehavior<UserList> BEHAVIOR =

@@ -1,14 +1,15 @@
 package dev.troupe.app.users;
 
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import org.apache.pekko.actor.ActorIdentity;
-import org.apache.pekko.actor.Identify;
-import org.apache.pekko.actor.ActorSelection;
-import org.apache.pekko.pattern.Patterns;
-import org.apache.pekko.actor.typed.ActorSystem;
 import dev.troupe.app.users.UserProtocol.Inquire;
 import dev.troupe.app.users.UserProtocol.NoGroup;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.ActorSelection;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.pattern.Patterns;
+
 /** Reaches the nodes' actors over Pekko's remoting, so also before the cluster has formed. */
 record UserNetwork(ActorSystem<?> system) {
   static final String ACTOR = "node-users";
@@ -20,7 +21,8 @@ record UserNetwork(ActorSystem<?> system) {
 
   void send(String address, UserProtocol message) {
     if (message instanceof Inquire ask) {
-      var unused = has(address, STARTED_LATER).thenAccept(started -> inquire(address, ask, started));
+      var unused =
+          has(address, STARTED_LATER).thenAccept(started -> inquire(address, ask, started));
     } else {
       tell(address, message);
     }

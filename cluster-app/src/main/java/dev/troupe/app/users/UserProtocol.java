@@ -1,13 +1,14 @@
 package dev.troupe.app.users;
 
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import dev.troupe.app.users.UserJournal.Copy;
+import dev.troupe.app.users.UserMachine.Latest;
+import dev.troupe.app.users.UserMachine.Read;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.users.User;
-import dev.troupe.app.users.UserMachine.Read;
-import dev.troupe.app.users.UserMachine.Latest;
-import dev.troupe.app.users.UserJournal.Copy;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
 /** The messages of a node's actor for the users. Nodes are named by their addresses. */
 interface UserProtocol {
   /** Asks whether the cluster has the users' group. */

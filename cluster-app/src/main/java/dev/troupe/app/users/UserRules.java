@@ -1,13 +1,14 @@
 package dev.troupe.app.users;
 
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Collection;
-import dev.troupe.net.users.Right;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Verifier;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**

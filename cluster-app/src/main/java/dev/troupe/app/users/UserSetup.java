@@ -1,9 +1,10 @@
 package dev.troupe.app.users;
 
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+
 /**
  * The surroundings of a node's actor for the users; a simulation hands in its own.
  *

@@ -30,7 +30,10 @@ public final class UsersClient {
         new StatusClient()
             .ask(cluster.places()).stream()
                 .filter(it -> it.reachable() && it.votes())
-                .max(Comparator.comparing(UsersClient::isUpgraded).thenComparing(it -> it.services().path(NAME).hasNonNull("leader")).thenComparing(NodeView::ready))
+                .max(
+                    Comparator.comparing(UsersClient::isUpgraded)
+                        .thenComparing(it -> it.services().path(NAME).hasNonNull("leader"))
+                        .thenComparing(NodeView::ready))
                 .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, "no voter answers here"));
     if (!isUpgraded(chosen)) {
       throw new CommandFailure(ExitCode.DEGRADED, chosen.place().name() + " is not upgraded yet");

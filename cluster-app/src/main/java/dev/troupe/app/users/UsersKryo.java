@@ -1,10 +1,10 @@
 package dev.troupe.app.users;
 
-import dev.troupe.net.users.User;
-import dev.troupe.net.users.Right;
-import dev.troupe.net.users.Verifier;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import dev.troupe.net.users.Right;
+import dev.troupe.net.users.User;
+import dev.troupe.net.users.Verifier;
 
 /** The numbers of the users' messages and events, for life. */
 final class UsersKryo implements KryoModule {

@@ -1,10 +1,11 @@
 package dev.troupe.app.node;
 
-import java.util.Map;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.troupe.app.ops.Json;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class UserRoutesTest {
   @Test

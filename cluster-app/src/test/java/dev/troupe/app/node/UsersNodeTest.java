@@ -1,6 +1,5 @@
 package dev.troupe.app.node;
 
-import java.io.IOException;
 import static dev.troupe.app.node.NodesInThisJvm.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,9 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.users.Credential;
 import dev.troupe.net.users.Users;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -164,7 +163,12 @@ class UsersNodeTest {
 
     Place added = nodes.join();
     awaitClosed(3, ann);
-    troupe.run(0, "members", "add", "n4", "127.0.0.1:" + Commands.get(added, "/status").at("/ports/cluster"));
+    troupe.run(
+        0,
+        "members",
+        "add",
+        "n4",
+        "127.0.0.1:" + Commands.get(added, "/status").at("/ports/cluster"));
     await(() -> group(1).path("voters").has("n4"));
     troupe.run(0, "members", "remove", "n1");
     await(() -> !group(1).path("voters").has("n1"));
@@ -206,6 +210,26 @@ class UsersNodeTest {
     awaitClosed(1, ann);
   }
 
+  @Test
+  @Tag("soak")
+  void aSeedFileFoundsTheGroupAndBringsNoRemovedUserBack() throws Exception {
+    Credential first = Credential.draw("admin");
+    Path seed = Files.writeString(data.resolve("users.seed"), first.seed());
+    NodesInThisJvm.configure(
+        data,
+        "troupe { node.roles = [store], clients.login-required = on, users.seed-file = \"%s\" }"
+            .formatted(seed));
+    up(NodesInThisJvm.prepare(data, 3, AllServices::start));
+    assertThat(users(2).byToken(first.secret())).isPresent();
+    secret("add ann --admin");
+    troupe.run(0, "users", "remove", "admin");
+    nodes.stop(2);
+    wipe(2);
+    nodes.start(2);
+    await(() -> users(2).areKnown());
+    assertThat(users(2).byToken(first.secret())).isEmpty();
+  }
+
   /** Waits until the node knows the user, and checks that it is never open meanwhile. */
   private void awaitClosed(int node, Credential user) {
     await(
@@ -221,7 +245,9 @@ class UsersNodeTest {
   }
 
   private void wipe(int node) throws IOException {
-    lose(node, nodes.places().get(node).data().toFile().list((in, name) -> !name.equals("node.conf")));
+    lose(
+        node,
+        nodes.places().get(node).data().toFile().list((in, name) -> !name.equals("node.conf")));
   }
 
   private void lose(int node, String... names) throws IOException {

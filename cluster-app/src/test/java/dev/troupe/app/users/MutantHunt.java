@@ -1,11 +1,13 @@
 package dev.troupe.app.users;
 
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.troupe.testkit.mutant.MutantList;
 import dev.troupe.testkit.mutant.Probe;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** {@code mvn -Pmutants verify -pl cluster-app -am}; {@link MutantList} has the options. */
 class MutantHunt {
   static final MutantList MISTAKES =

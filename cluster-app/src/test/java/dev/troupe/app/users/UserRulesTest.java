@@ -1,20 +1,14 @@
 package dev.troupe.app.users;
 
-import dev.troupe.net.users.Verifier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.app.users.UserChange.Kind;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
+import dev.troupe.net.users.Verifier;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class UserRulesTest {
   private static final User ANN = User.administrator("ann", "first");
@@ -60,7 +54,8 @@ class UserRulesTest {
     UserList two = after(BOTH, Kind.NEW_SECRET, renewed);
     assertThatThrownBy(() -> after(two, Kind.NEW_SECRET, BOB)).hasMessageContaining("two secrets");
     assertThat(after(two, Kind.RESTORE, ANN, BOB)).isEqualTo(two);
-    assertThat(after(two, Kind.DROP_OLD_SECRET, BOB).users()).contains(new User("bob", false, BOB.rights(), renewed.secrets(), List.of()));
+    assertThat(after(two, Kind.DROP_OLD_SECRET, BOB).users())
+        .contains(new User("bob", false, BOB.rights(), renewed.secrets(), List.of()));
   }
 
   @Test

@@ -1,14 +1,16 @@
 package dev.troupe.app.users;
 
-import java.util.stream.LongStream;
-import java.io.IOException;
-import dev.troupe.testkit.sim.SimSeeds;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.troupe.testkit.mutant.Mutant;
-import org.junit.jupiter.api.Test;
+import dev.troupe.testkit.sim.SimSeeds;
+import java.io.IOException;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class UserSimulationTest {
   static LongStream seeds() {
     return SimSeeds.upTo(2);

@@ -1,40 +1,41 @@
 package dev.troupe.app.users;
 
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.app.users.UserChange.Kind;
+import dev.troupe.app.users.UserProtocol.ChangeUsers;
+import dev.troupe.app.users.UserProtocol.ListUsers;
+import dev.troupe.net.users.User;
+import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.SimulatedMember;
+import dev.troupe.raft.typed.RaftBehavior;
+import dev.troupe.raft.typed.RaftRef;
+import dev.troupe.testkit.judge.History;
+import dev.troupe.testkit.judge.Linearizability;
+import dev.troupe.testkit.judge.Model;
+import dev.troupe.testkit.sim.Fault;
+import dev.troupe.testkit.sim.Nemesis;
+import dev.troupe.testkit.sim.NemesisPlan;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.testkit.sim.SimNodeContext;
+import dev.troupe.testkit.sim.SimSettings;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import dev.troupe.net.users.User;
-import dev.troupe.raft.typed.RaftBehavior;
-import dev.troupe.raft.typed.RaftRef;
-import dev.troupe.raft.GroupSpec;
-import dev.troupe.raft.SimulatedMember;
-import dev.troupe.app.users.UserProtocol.ListUsers;
-import dev.troupe.app.users.UserProtocol.ChangeUsers;
-import dev.troupe.app.users.UserChange.Kind;
-import dev.troupe.testkit.sim.Sim;
-import dev.troupe.testkit.sim.SimNode;
-import dev.troupe.testkit.sim.SimNodeContext;
-import dev.troupe.testkit.sim.SimSettings;
-import dev.troupe.testkit.sim.Nemesis;
-import dev.troupe.testkit.sim.NemesisPlan;
-import dev.troupe.testkit.sim.Fault;
-import dev.troupe.testkit.judge.History;
-import dev.troupe.testkit.judge.Linearizability;
-import dev.troupe.testkit.judge.Model;
-import static org.assertj.core.api.Assertions.assertThat;
-import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
 
 /**
  * Three voters and a node without a vote, under racing changes, faults and lost disks. Users named
@@ -51,10 +52,19 @@ final class UserWorld {
   private static final NemesisPlan FAULTS =
       NemesisPlan.all()
           .only(
-              Fault.CRASH, Fault.PAUSE, Fault.PARTITION, Fault.ONE_WAY_CUT, Fault.CLOG, Fault.LOSS,
-              Fault.REORDER, Fault.SLOW_DISK, Fault.FULL_DISK);
+              Fault.CRASH,
+              Fault.PAUSE,
+              Fault.PARTITION,
+              Fault.ONE_WAY_CUT,
+              Fault.CLOG,
+              Fault.LOSS,
+              Fault.REORDER,
+              Fault.SLOW_DISK,
+              Fault.FULL_DISK);
 
-  /** The state is whether the contested user exists, and a change answers whether it was allowed. */
+  /**
+   * The state is whether the contested user exists, and a change answers whether it was allowed.
+   */
   private static final Model<Boolean> MODEL =
       Model.of(
           false,
@@ -101,7 +111,8 @@ final class UserWorld {
     sim.node("n1").restart();
     sim.runFor(ofSeconds(1));
     assertThat(refusal(change("n1", Kind.REMOVE, CONTESTED))).isEqualTo("no user ann");
-    assertThat(refusal(change("n1", Kind.ADD, CONTESTED, "n4 is not upgraded yet"))).contains("n4 is not upgraded yet; nothing was changed");
+    assertThat(refusal(change("n1", Kind.ADD, CONTESTED, "n4 is not upgraded yet")))
+        .contains("n4 is not upgraded yet; nothing was changed");
     sim.runFor(ofSeconds(5));
     assertThat(sim.network().delivered()).as("messages without users").isEqualTo(messages);
     hosts.values().forEach(host -> assertThat(host.shown).contains(UserList.NONE));
@@ -139,7 +150,11 @@ final class UserWorld {
     sim.node("n1").tell(new ListUsers(last));
     List<User> users = sim.await(last, ofSeconds(10));
     assertThat(kept(users)).containsAll(acknowledged);
-    hosts.forEach((node, host) -> assertThat(host.shown.map(UserList::users)).as("the last list of " + node).contains(users));
+    hosts.forEach(
+        (node, host) ->
+            assertThat(host.shown.map(UserList::users))
+                .as("the last list of " + node)
+                .contains(users));
     Linearizability.check(history, MODEL);
   }
 
@@ -178,9 +193,12 @@ final class UserWorld {
       return;
     }
     Object call = List.<Object>of(Kind.ADD, Kind.REMOVE, LIST).get(sim.random().nextInt(3));
-    History.Operation operation = history.invoke("c" + ++calls, CONTESTED, call, sim.now().toNanos());
+    History.Operation operation =
+        history.invoke("c" + ++calls, CONTESTED, call, sim.now().toNanos());
     CompletableFuture<Boolean> answer =
-        call instanceof Kind kind ? change(voter, kind, CONTESTED).thenApply(done -> true) : exists(voter);
+        call instanceof Kind kind
+            ? change(voter, kind, CONTESTED).thenApply(done -> true)
+            : exists(voter);
     var unused =
         answer.whenComplete(
             (result, failure) -> {
@@ -198,7 +216,8 @@ final class UserWorld {
     return result.thenApply(all -> all.stream().anyMatch(it -> it.name().equals(CONTESTED)));
   }
 
-  private CompletableFuture<ClusterUsers.Changed> change(String voter, Kind kind, String name, String... missing) {
+  private CompletableFuture<ClusterUsers.Changed> change(
+      String voter, Kind kind, String name, String... missing) {
     CompletableFuture<ClusterUsers.Changed> result = new CompletableFuture<>();
     User user = new User(name, false, List.of(), List.of(), List.of());
     ClusterUsers.Nodes all = new ClusterUsers.Nodes(addresses(NODES), List.of(missing));
@@ -315,7 +334,8 @@ final class UserWorld {
     @Override
     public CompletableFuture<RaftRef> startMember(RaftBehavior<?> behavior) {
       ActorSystem<?> system = context.getSystem();
-      GroupSpec spec = new GroupSpec("users", self(), addresses(VOTERS), behavior.stateMachine(system));
+      GroupSpec spec =
+          new GroupSpec("users", self(), addresses(VOTERS), behavior.stateMachine(system));
       return CompletableFuture.completedFuture(
           behavior.connect(system, SimulatedMember.start(context, world, spec)));
     }

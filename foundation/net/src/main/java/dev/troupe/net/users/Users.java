@@ -1,6 +1,5 @@
 package dev.troupe.net.users;
 
-import java.util.concurrent.TimeUnit;
 import com.typesafe.config.Config;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -87,7 +87,10 @@ public final class Users implements Extension {
     return view.known();
   }
 
-  /** Completes once they {@link #areKnown}, or after ten seconds. A port turns its clients away if they are still unknown then. The caller may end its wait earlier by completing it. */
+  /**
+   * Completes once they {@link #areKnown}, or after ten seconds. A port turns its clients away if
+   * they are still unknown then. The caller may end its wait earlier by completing it.
+   */
   public CompletableFuture<Void> whenKnown() {
     CompletableFuture<Void> known = new CompletableFuture<>();
     Runnable check =

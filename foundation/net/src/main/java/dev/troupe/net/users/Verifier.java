@@ -1,8 +1,8 @@
 package dev.troupe.net.users;
 
-import dev.troupe.kryo.Growing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.kryo.Growing;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
