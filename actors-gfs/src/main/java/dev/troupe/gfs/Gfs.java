@@ -291,6 +291,22 @@ public interface Gfs extends AutoCloseable {
     return unsupported("concat");
   }
 
+  /**
+   * Writes up to {@link GfsLimits#PIECE} bytes as a file without a path; the given one is for
+   * messages.
+   */
+  @InternalApi
+  default CompletionStage<FileStatus> writeDraft(String path, byte[] bytes, WriteOptions options) {
+    return unsupported("writeDraft");
+  }
+
+  /** Gives the result of {@link #writeDraft} its path. Any client may do that. */
+  @InternalApi
+  default CompletionStage<FileStatus> publishDraft(
+      FileStatus draft, String path, boolean overwrite) {
+    return unsupported("publishDraft");
+  }
+
   /** Writes a text as a plain file in UTF-8, in place of one that may be there. */
   default CompletionStage<FileStatus> writeString(String path, String text) {
     return unsupported("writeString");

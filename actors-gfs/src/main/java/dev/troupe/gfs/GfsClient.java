@@ -74,7 +74,7 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   record BeginAppend(long session, String path, long fileId) implements Command {}
 
   /** As {@link BeginWrite}, but {@link EndWrite} leaves the draft unpublished. */
-  record BeginDraft(long session, String path, long chunkSize) implements Command {}
+  record BeginDraft(long session, String path, WriteOptions options) implements Command {}
 
   /** The next bytes, at most {@link GfsLimits#PIECE}; answered when all replicas have them. */
   public record WritePiece(long session, byte[] bytes, ActorRef<StatusReply<Done>> replyTo)
@@ -286,8 +286,8 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   }
 
   private Behavior<Command> onBeginDraft(BeginDraft begin) {
-    WriteOptions options = WriteOptions.replace().withChunkSize(begin.chunkSize());
-    WriteSession session = new WriteSession(world, calls, master, data, begin.path(), options);
+    WriteSession session =
+        new WriteSession(world, calls, master, data, begin.path(), begin.options());
     writes.put(begin.session(), session);
     session.beginDraft();
     return this;

@@ -29,6 +29,16 @@ abstract class GfsClientNames implements Gfs {
   }
 
   @Override
+  public CompletionStage<FileStatus> publishDraft(
+      FileStatus draft, String path, boolean overwrite) {
+    return askMaster(
+            path,
+            (self, id) ->
+                new GfsMessage.Publish(self, id, draft.fileId(), path, draft.length(), overwrite))
+        .thenApply(answer -> ((GfsMessage.Status) answer).file());
+  }
+
+  @Override
   public CompletionStage<Done> deleteForGood(String path, boolean recursive) {
     return change(path, (self, id) -> new GfsMessage.Delete(self, id, path, recursive, true));
   }

@@ -265,6 +265,11 @@ final class GfsClientStreams extends GfsClientNames {
   }
 
   @Override
+  public CompletionStage<FileStatus> writeDraft(String path, byte[] bytes, WriteOptions options) {
+    return writes.draft(path, bytes, options);
+  }
+
+  @Override
   public CompletionStage<FileStatus> writeString(String path, String text) {
     return Source.single(ByteString.fromString(text))
         .runWith(write(path, WriteOptions.replace()), system);

@@ -46,13 +46,20 @@ final class GfsClientWrites implements ObjectClient.Calls {
 
   @Override
   public Sink<ByteString, CompletionStage<FileStatus>> draft(String path, long chunkSize) {
-    return sink(session -> new GfsClient.BeginDraft(session, path, chunkSize));
+    return sink(
+        session ->
+            new GfsClient.BeginDraft(
+                session, path, WriteOptions.replace().withChunkSize(chunkSize)));
   }
 
   @Override
   public CompletionStage<FileStatus> draft(String path, byte[] piece) {
+    return draft(path, piece, WriteOptions.replace());
+  }
+
+  CompletionStage<FileStatus> draft(String path, byte[] piece, WriteOptions options) {
     long session = sessions.incrementAndGet();
-    client.tell(new GfsClient.BeginDraft(session, path, 0));
+    client.tell(new GfsClient.BeginDraft(session, path, options));
     // The end waits for the piece, and fails with it.
     client.tell(new GfsClient.WritePiece(session, piece, client.system.ignoreRef()));
     return publish(session, CompletableFuture.completedFuture(Done.getInstance()));

@@ -29,7 +29,10 @@ final class MasterAnswers {
 
   static final MasterAnswers EMPTY = new MasterAnswers(TreePMap.empty(), AmortizedPQueue.empty());
 
-  /** Names a request for ever. */
+  /**
+   * Names a request for ever. A client's random name is unique without its node, so a request that
+   * another process repeats under that name gets the first answer.
+   */
   record Key(String node, String actor, long id) implements Comparable<Key>, KryoMessage {
 
     static Key of(GfsMessage.MasterRequest ask) {
@@ -42,7 +45,9 @@ final class MasterAnswers {
         return Long.compare(id, other.id);
       }
       int byActor = actor.compareTo(other.actor);
-      return byActor != 0 ? byActor : node.compareTo(other.node);
+      return byActor != 0 || actor.startsWith(Bundles.CLIENT)
+          ? byActor
+          : node.compareTo(other.node);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.app;
 
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.ops.CommandLane;
 import dev.troupe.mapreduce.task.NativeText;
@@ -10,7 +11,9 @@ import java.util.Optional;
 /** Where the JVM starts: {@code ./troupe ARGS} and every node's process come through here. */
 public final class Main {
 
-  private static final List<String> ASKING = List.of("list", "status", "logs", "kill");
+  /** The commands of gfs and mr that always open the data lane. */
+  private static final List<String> ON_LANE =
+      List.of("logs", "append", "head", "fsck", "balance", "snapshot", "set-replication");
 
   private static final String SELECTORS = "java.nio.channels.spi.SelectorProvider";
   private static final String EPOLL = "sun.nio.ch.EPollSelectorProvider";
@@ -29,11 +32,7 @@ public final class Main {
       if (args.length > 0 && List.of("gfs", "mr").contains(args[0])) {
         CommandLane.prepare();
         int word = TroupeCommand.secondWord(args);
-        if (args[0].equals("mr") && word < args.length && !ASKING.contains(args[word])) {
-          JobClient.prepare(args[word].equals("run")); // such a command mostly opens no lane
-        } else {
-          CommandLane.readDefaults();
-        }
+        prepare(args[0], word < args.length ? args[word] : "");
       }
     }
     // Or the first socket opens every jar to look for another provider.
@@ -47,6 +46,16 @@ public final class Main {
     int status = TroupeCommand.commandLineFor(args).execute(args);
     System.out.flush();
     System.exit(status);
+  }
+
+  private static void prepare(String group, String command) {
+    if (ON_LANE.contains(command)) {
+      CommandLane.readDefaults();
+    } else if (group.equals("mr")) {
+      JobClient.prepare(command.equals("run"));
+    } else {
+      GfsConnection.prepare();
+    }
   }
 
   /**

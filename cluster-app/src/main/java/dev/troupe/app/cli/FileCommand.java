@@ -37,8 +37,10 @@ abstract class FileCommand implements Callable<Integer> {
     /** Gives shared commands the options that only this system has. */
     static void addOptions(CommandSpec group, Object options, String... commands) {
       for (String name : commands) {
-        CommandSpec command = group.subcommands().get(name).getCommandSpec();
-        CommandSpec.forAnnotatedObject(options).options().forEach(command::addOption);
+        if (group.subcommands().containsKey(name)) {
+          CommandSpec command = group.subcommands().get(name).getCommandSpec();
+          CommandSpec.forAnnotatedObject(options).options().forEach(command::addOption);
+        }
       }
     }
 

@@ -10,36 +10,42 @@ import picocli.CommandLine.Option;
 @Command(
     name = "gfs",
     description = "Reads and writes files in GFS, the Google File System.",
-    modelTransformer = GfsCommand.OwnOptions.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
       "Paths in GFS begin with '/'. '-' is standard input or output.",
       "Paths to read may have *, ?, [abc], {a,b} and **/ as in a shell; quote them.",
       "cat and get read the records of a file that append has written."
-    },
-    subcommands = {
-      CopyCommands.Put.class,
-      CopyCommands.Get.class,
-      CopyCommands.Cat.class,
-      GfsHeadCommand.class,
-      GfsChunkCommands.Append.class,
-      NameCommands.Ls.class,
-      NameCommands.Mkdir.class,
-      NameCommands.Rm.class,
-      GfsDeletedCommands.Undelete.class,
-      GfsDeletedCommands.Purge.class,
-      NameCommands.Mv.class,
-      NameCommands.Stat.class,
-      GfsNameCommands.Du.class,
-      GfsNameCommands.SetReplication.class,
-      GfsChunkCommands.Locations.class,
-      GfsCareCommands.Fsck.class,
-      GfsCareCommands.Df.class,
-      GfsCareCommands.Balance.class,
-      GfsSnapshotCommand.class,
     })
-final class GfsCommand extends FileCommand.Group {
+class GfsCommand extends FileCommand.Group {
+
+  /** With all its commands. */
+  @Command(
+      name = "gfs",
+      modelTransformer = OwnOptions.class,
+      subcommands = {
+        CopyCommands.Put.class,
+        CopyCommands.Get.class,
+        CopyCommands.Cat.class,
+        GfsHeadCommand.class,
+        GfsChunkCommands.Append.class,
+        NameCommands.Ls.class,
+        NameCommands.Mkdir.class,
+        NameCommands.Rm.class,
+        GfsDeletedCommands.Undelete.class,
+        GfsDeletedCommands.Purge.class,
+        NameCommands.Mv.class,
+        NameCommands.Stat.class,
+        GfsNameCommands.Du.class,
+        GfsNameCommands.SetReplication.class,
+        GfsChunkCommands.Locations.class,
+        GfsCareCommands.Fsck.class,
+        GfsCareCommands.Df.class,
+        GfsCareCommands.Balance.class,
+        GfsSnapshotCommand.class,
+      })
+  static final class All extends GfsCommand {}
+
   private final Writing writing = new Writing();
   private final Deleting deleting = new Deleting();
 
@@ -76,7 +82,7 @@ final class GfsCommand extends FileCommand.Group {
   @Override
   RemoteFiles connect() {
     return new GfsFiles(
-        GfsConnection.open(cluster.require()),
+        GfsConnection.throughNode(cluster.require()),
         writing.replication,
         writing.chunkSize,
         deleting.forGood);

@@ -11,6 +11,7 @@ import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.gfs.Upload;
+import dev.troupe.app.gfs.UploadBatches;
 import dev.troupe.app.ops.Json;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
@@ -103,14 +104,8 @@ record GfsFiles(GfsConnection connection, int replication, long chunkSize, boole
           return new Item(from, step.to(), step.folder(), false, Upload.size(List.of(step)));
         },
         (steps, parallel, progress) ->
-            parallel.map(
-                steps,
-                step -> Upload.size(List.of(step)),
-                step -> {
-                  FileStatus written = await(upload.run(step, write, progress));
-                  progress.addFile(steps.size());
-                  return entry(written);
-                }));
+            new UploadBatches(connection, write, progress)
+                .run(steps, parallel).stream().map(GfsFiles::entry).toList());
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.app.mapreduce.JobWatch;
 import dev.troupe.app.mapreduce.JobsPanel;
 import dev.troupe.app.mapreduce.LocalJob;
-import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
@@ -50,7 +49,7 @@ final class MrJobCommands {
   private MrJobCommands() {}
 
   /** Starts a job, shows how it goes on, and prints what came out. */
-  abstract static class Start extends MrBase {
+  abstract static class Start extends MrClientBase {
 
     private static final long CHAIN_STOP_LIMIT_MILLIS = 10_000;
 
@@ -89,9 +88,7 @@ final class MrJobCommands {
     @Override
     int execute() throws IOException, InterruptedException {
       if (!local) {
-        try (JobClient client = mr.throughNode().orElse(null)) {
-          return client == null ? super.execute() : start(client);
-        }
+        return super.execute();
       } else if (background) {
         throw new ParameterException(
             spec.commandLine(), "--background needs a cluster, not --local");
@@ -149,11 +146,7 @@ final class MrJobCommands {
     }
 
     @Override
-    final int speak(MapReduceConnection connection) throws IOException, InterruptedException {
-      return start(JobClient.of(connection));
-    }
-
-    private int start(JobClient client) throws IOException, InterruptedException {
+    final int speak(JobClient client) throws IOException, InterruptedException {
       JobRequest request = checkedRequest();
       try (JobLoader loader = loaderOf(request)) {
         Optional<Chain> chain = loader.chain(request.job());

@@ -2,11 +2,9 @@ package dev.troupe.app.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobJson;
 import dev.troupe.app.mapreduce.JobWatch;
-import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
@@ -57,11 +55,11 @@ final class MrStatusCommands {
   }
 
   @Command(name = "list", description = "Lists the jobs that run, and the last that have ended.")
-  static final class Jobs extends MrBase {
+  static final class Jobs extends MrClientBase {
 
     @Override
-    int speak(MapReduceConnection connection) throws IOException {
-      List<JobStatus> jobs = GfsConnection.await(connection.jobs().list());
+    int speak(JobClient client) throws IOException {
+      List<JobStatus> jobs = client.list();
       if (json) {
         ArrayNode all = Json.MAPPER.createArrayNode();
         jobs.forEach(job -> all.add(JobJson.of(job)));
@@ -84,16 +82,16 @@ final class MrStatusCommands {
   }
 
   /** A command about one job. */
-  abstract static class OfJob extends MrBase {
+  abstract static class OfJob extends MrClientBase {
 
     @Parameters(paramLabel = "JOB", description = "The job's id, as `mr list` shows it.")
     String job;
 
-    abstract JobStatus ask(MapReduceConnection connection) throws InterruptedException;
+    abstract JobStatus ask(JobClient client) throws InterruptedException;
 
     @Override
-    int speak(MapReduceConnection connection) throws IOException, InterruptedException {
-      JobStatus status = ask(connection);
+    int speak(JobClient client) throws IOException, InterruptedException {
+      JobStatus status = ask(client);
       InputWarnings.of(status.counters()).forEach(text -> err().println("warning: " + text));
       err().flush();
       if (json) {
@@ -108,17 +106,17 @@ final class MrStatusCommands {
   @Command(name = "status", description = "Shows a job's progress and counters.")
   static final class Status extends OfJob {
     @Override
-    JobStatus ask(MapReduceConnection connection) {
-      return GfsConnection.await(connection.jobs().status(job));
+    JobStatus ask(JobClient client) {
+      return client.status(job);
     }
   }
 
   @Command(name = "kill", description = "Ends a job; it leaves no output.")
   static final class Kill extends OfJob {
     @Override
-    JobStatus ask(MapReduceConnection connection) throws InterruptedException {
-      JobStatus dying = GfsConnection.await(connection.jobs().kill(job));
-      return new JobWatch(JobClient.of(connection), err()).untilEnd(dying);
+    JobStatus ask(JobClient client) throws InterruptedException {
+      JobStatus dying = client.kill(job);
+      return new JobWatch(client, err()).untilEnd(dying);
     }
   }
 }

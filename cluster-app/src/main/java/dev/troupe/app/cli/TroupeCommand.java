@@ -10,6 +10,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -69,11 +70,20 @@ public final class TroupeCommand extends RootCommand implements Runnable {
     // Picocli applies a command's model transformer only if we make the CommandLine.
     CommandLine named =
         command
-            .filter(MrCommand.All.class::equals)
-            .flatMap(mr -> below(mr, args, secondWord(args)))
-            .map(one -> new CommandLine(new MrCommand()).addSubcommand(new CommandLine(one)))
+            .filter(group -> group == MrCommand.All.class || group == GfsCommand.All.class)
+            .flatMap(group -> below(group, args, secondWord(args)))
+            .map(one -> groupWithOnly(args[0], one))
             .orElseGet(() -> new CommandLine(command.get()));
     return configured(new CommandLine(new RootCommand()).addSubcommand(named));
+  }
+
+  private static CommandLine groupWithOnly(String group, Class<?> command) {
+    if (group.equals("mr")) {
+      return new CommandLine(new MrCommand()).addSubcommand(new CommandLine(command));
+    }
+    CommandLine gfs = new CommandLine(new GfsCommand()).addSubcommand(new CommandLine(command));
+    new GfsCommand.OwnOptions().transform(gfs.getCommandSpec());
+    return gfs;
   }
 
   /** Where the command's second word stands, behind the options that say which cluster is meant. */
@@ -87,8 +97,9 @@ public final class TroupeCommand extends RootCommand implements Runnable {
   }
 
   private static Optional<Class<?>> below(Class<?> parent, String[] args, int at) {
-    if (at == 0 && args.length > 0 && args[0].equals("mr")) {
-      return Optional.of(MrCommand.All.class); // spares loading all commands that stand before it
+    if (at == 0 && args.length > 0 && List.of("mr", "gfs").contains(args[0])) {
+      // This spares loading all commands that stand before it.
+      return Optional.of(args[0].equals("mr") ? MrCommand.All.class : GfsCommand.All.class);
     }
     return Stream.concat(
             Arrays.stream(parent.getAnnotation(Command.class).subcommands()),

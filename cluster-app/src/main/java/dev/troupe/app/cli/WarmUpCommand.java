@@ -88,6 +88,7 @@ final class WarmUpCommand implements Callable<Integer> {
       useOnce(file, status);
       TroupeCommand.commandLineFor("mr", "sort").parseArgs("mr", "sort", "-Da=b", "/a", "/b");
       JobStartWarmUp.run(KnownCluster.of(file), "/a");
+      useFileCommands(file);
       useFrangipani(file);
       useZooKeeper(file);
       WarmUp.run(); // child JVMs use the archive of their node
@@ -96,6 +97,21 @@ final class WarmUpCommand implements Callable<Integer> {
     } finally {
       // The node still runs, and could make a file in a folder that is just being emptied.
       Disk.deleteTree(Files.move(data, Path.of(data + "-ended")));
+    }
+  }
+
+  private static void useFileCommands(ClusterFile file) {
+    GfsConnection.prepare();
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    String data = "--data=" + file.data();
+    String local = file.data().resolve("copy").toString();
+    for (String[] line :
+        List.of(
+            new String[] {"gfs", "ls", data},
+            new String[] {"gfs", "get", data, "/a", local},
+            new String[] {"gfs", "put", data, "--replication=1", local, "/b"},
+            new String[] {"gfs", "rm", data, "--for-good", "/b"})) {
+      TroupeCommand.commandLineFor(line).setOut(nowhere).setErr(nowhere).execute(line);
     }
   }
 

@@ -111,6 +111,20 @@ public final class Download {
 
   /** Writes the bytes of a file, or the records of a file of records, one behind the other. */
   public void copy(FileStatus file, OutputStream to, Progress progress) {
+    Optional<ByteString> whole = connection.readThroughNode(file);
+    if (whole.isEmpty()) {
+      stream(file, to, progress);
+      return;
+    }
+    try {
+      to.write(whole.get().toArrayUnsafe());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    progress.add(whole.get().size());
+  }
+
+  private void stream(FileStatus file, OutputStream to, Progress progress) {
     Source<ByteString, ?> bytes =
         file.kind() == FileKind.RECORDS
             ? connection.gfs().records(file.path())

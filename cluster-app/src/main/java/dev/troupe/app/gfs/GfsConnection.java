@@ -2,28 +2,49 @@ package dev.troupe.app.gfs;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ops.CommandLane;
+import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.Place;
+import dev.troupe.app.socket.Call;
+import dev.troupe.app.socket.SocketClient;
+import dev.troupe.gfs.ClientSettings;
+import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsActors;
+import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.util.ByteString;
 
 /** The file system of a cluster on this machine, for one command. */
 public final class GfsConnection implements AutoCloseable {
 
-  private final CommandLane lane;
+  private final Supplier<CommandLane> lane;
   private final Gfs gfs;
+  private final Optional<BorrowedGfs> borrowed;
 
   private GfsConnection(CommandLane lane) {
-    this.lane = lane;
+    this.lane = () -> lane;
     this.gfs = Gfs.connect(lane.system(), lane.network(), lane.nodes());
+    this.borrowed = Optional.empty();
+  }
+
+  private GfsConnection(BorrowedGfs node) {
+    this.lane = () -> node.lane().lane.get();
+    this.gfs = node.gfs();
+    this.borrowed = Optional.of(node);
   }
 
   /**
@@ -35,6 +56,44 @@ public final class GfsConnection implements AutoCloseable {
     return new GfsConnection(CommandLane.open(cluster, GfsService.NAME, GfsActors.CHUNK_SERVER));
   }
 
+  /**
+   * The same, but borrows the client of a node on this machine as long as it can. Calls may block.
+   */
+  @InternalApi
+  public static GfsConnection throughNode(KnownCluster cluster) {
+    CommandUser.requireAdministrator(cluster);
+    for (Place node : cluster.places()) {
+      Optional<SocketClient> socket =
+          SocketClient.to(
+              GfsSocket.path(node.data(), node.name(), node.http()), SocketClient.LIMITS);
+      if (socket.isPresent()) {
+        return new GfsConnection(new BorrowedGfs(socket.get(), () -> open(cluster)));
+      }
+    }
+    return open(cluster);
+  }
+
+  /** Begins to load what {@link #throughNode} needs. */
+  @InternalApi
+  public static void prepare() {
+    SocketClient.prepare(() -> Call.proxy(Gfs.class, call -> null));
+  }
+
+  /** Sends all further calls over the data lane, where they do not block. */
+  void useLane() {
+    borrowed.ifPresent(BorrowedGfs::lane);
+  }
+
+  Optional<ByteString> readThroughNode(FileStatus file) {
+    return borrowed.flatMap(node -> node.read(file));
+  }
+
+  Gfs connectNamedBy(RandomGenerator random) {
+    ClientSettings settings = ClientSettings.of(system().settings().config());
+    return Gfs.connect(
+        system(), new GfsClientWorld(network(), NodeClock.system(), random, settings, nodes()));
+  }
+
   /** The file system. */
   public Gfs gfs() {
     return gfs;
@@ -42,17 +101,17 @@ public final class GfsConnection implements AutoCloseable {
 
   /** Carries messages to the nodes. */
   public Network network() {
-    return lane.network();
+    return lane.get().network();
   }
 
   /** Where a further client on this network finds the master. */
   public List<Address> nodes() {
-    return lane.nodes();
+    return lane.get().nodes();
   }
 
   /** Runs streams. */
   public ActorSystem<?> system() {
-    return lane.system();
+    return lane.get().system();
   }
 
   /**
@@ -83,7 +142,11 @@ public final class GfsConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    gfs.close();
-    lane.close();
+    if (borrowed.isPresent()) {
+      borrowed.get().close();
+    } else {
+      gfs.close();
+      lane.get().close();
+    }
   }
 }

@@ -11,6 +11,7 @@ import dev.troupe.app.node.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ClientSettings;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
     settings = {"gfs", "webhdfs"},
     rights = ServiceSpec.Rights.FOLDERS,
     ports = @ServiceSpec.Port(name = "webhdfs", number = 7418, section = WebHdfsSettings.SECTION),
-    commands = "dev.troupe.app.cli.GfsCommand",
+    commands = "dev.troupe.app.cli.GfsCommand$All",
     simulations = {"dev.troupe.app.cli.SimGfsCommand", "dev.troupe.app.cli.SimSingletonCommand"},
     backup =
         @ServiceSpec.Backup(by = "dev.troupe.app.backup.GfsBackup", file = "gfs", things = "files"))
@@ -83,6 +84,7 @@ public final class GfsService implements DeclaredService {
     GfsNode gfs = GfsNode.get(node.system());
     RetiringNodes retiring = RetiringNodes.of(node.system());
     gfs.onMasterStatus(now -> retiring.set(now.retiring().stream().map(Retirement::node).toList()));
+    ClusterNode.get(node.system()).atStop(GfsSocket.open(node.settings(), gfs));
     return new GfsPart(node, gfs, WebHdfsPort.open(node, gfs));
   }
 

@@ -1,30 +1,31 @@
 package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.gfs.GfsConnection;
-import dev.troupe.app.mapreduce.JobCall.Answer;
-import dev.troupe.app.mapreduce.JobCall.Kind;
 import dev.troupe.app.ops.CommandUser;
-import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Waits;
-import dev.troupe.mapreduce.JobRefusedException;
+import dev.troupe.app.socket.Call;
+import dev.troupe.app.socket.Fallback;
+import dev.troupe.app.socket.SocketClient;
+import dev.troupe.mapreduce.GfsJobFiles;
+import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.cluster.JobPreparation;
 import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.type.Codecs;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -35,28 +36,19 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class JobClient implements AutoCloseable {
 
-  /** A node that takes longer may be frozen or cut off. */
-  private static final JobLink.Limits LIMITS =
-      new JobLink.Limits(Duration.ofSeconds(1), Duration.ofSeconds(5));
+  private static final SocketClient.Limits WHILE_A_JOB_RUNS =
+      new SocketClient.Limits(SocketClient.LIMITS.greeting(), Duration.ofDays(365));
 
-  private static final JobLink.Limits WHILE_A_JOB_RUNS =
-      new JobLink.Limits(LIMITS.greeting(), Duration.ofDays(365));
-
-  /** Long enough for a node that starts again. */
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(30);
-
-  private static final Duration CONNECT_PAUSE = Duration.ofMillis(500);
-
-  private final Optional<JobLink> link;
+  private final Optional<SocketClient> socket;
   private final Optional<Place> page;
-  private final Supplier<MapReduceConnection> connect;
-  private volatile MapReduceConnection connection;
+  private final Fallback<MapReduceConnection> lane;
+  private final JobCalls calls = Call.proxy(JobCalls.class, this::route);
 
   private JobClient(
-      Optional<JobLink> link, Optional<Place> page, Supplier<MapReduceConnection> connect) {
-    this.link = link;
+      Optional<SocketClient> socket, Optional<Place> page, Supplier<MapReduceConnection> connect) {
+    this.socket = socket;
     this.page = page;
-    this.connect = connect;
+    this.lane = new Fallback<>(connect);
   }
 
   /** Over this connection alone, which stays the caller's to close. */
@@ -68,18 +60,17 @@ public final class JobClient implements AutoCloseable {
   public static Optional<JobClient> throughNode(KnownCluster cluster) {
     CommandUser.requireAdministrator(cluster);
     return cluster.places().stream()
-        .flatMap(node -> through(node, LIMITS, () -> MapReduceConnection.open(cluster)).stream())
+        .flatMap(
+            node ->
+                through(node, SocketClient.LIMITS, () -> MapReduceConnection.open(cluster))
+                    .stream())
         .findFirst();
   }
 
   static Optional<JobClient> through(
-      Place node, JobLink.Limits limits, Supplier<MapReduceConnection> otherwise) {
-    try {
-      return JobLink.to(socketOf(node), limits)
-          .map(link -> new JobClient(Optional.of(link), Optional.of(node), otherwise));
-    } catch (IOException | UnsupportedOperationException noSockets) {
-      return Optional.empty();
-    }
+      Place node, SocketClient.Limits limits, Supplier<MapReduceConnection> otherwise) {
+    return SocketClient.to(socketOf(node), limits)
+        .map(socket -> new JobClient(Optional.of(socket), Optional.of(node), otherwise));
   }
 
   private static Path socketOf(Place node) {
@@ -91,13 +82,11 @@ public final class JobClient implements AutoCloseable {
    * failure comes again where it matters.
    */
   public static void prepare(boolean withJar) {
-    inBackground(
-        "troupe-loading",
+    SocketClient.prepare(
         () -> {
-          Json.MAPPER.readTree("{\"nodes\": 1}");
-          var unusedBuild = JobSocket.build();
-          Codecs.of(JobCall.class);
-          Codecs.of(Answer.class);
+          var unusedProxy = Call.proxy(JobCalls.class, call -> null);
+          Codecs.of(JobSpec.class);
+          Codecs.of(JobStatus.class);
           var unusedId = JobPreparation.newId("");
           if (withJar) {
             JobLoader.prepareForJars();
@@ -108,16 +97,27 @@ public final class JobClient implements AutoCloseable {
         });
   }
 
-  /** Its failure is ignored. */
-  private static void inBackground(String name, Callable<?> work) {
-    Thread thread = new Thread(new FutureTask<>(work), name);
-    thread.setDaemon(true);
-    thread.start();
+  JobCalls calls() {
+    return calls;
   }
 
-  /** Empty if the data lane has to be asked, as it then has for all further calls. */
-  Optional<Answer> call(JobCall call) {
-    return link.flatMap(open -> open.call(call));
+  private Object route(Call call) {
+    Optional<CompletionStage<?>> answer = socket.flatMap(node -> node.call(call));
+    return answer.isPresent()
+        ? answer.get()
+        : call.on(
+            new DirectJobCalls(
+                connection()::jobs, laneFiles(), Path.of(System.getProperty("java.io.tmpdir"))));
+  }
+
+  JobFiles laneFiles() {
+    GfsConnection files = connection().files();
+    return new GfsJobFiles(files.gfs(), files.system());
+  }
+
+  /** Empty if the data lane has to stream the piece. */
+  Optional<byte[]> fetchThroughNode(JobSpec job, Split split, byte[] head) {
+    return socket.flatMap(node -> node.attempt(JobCalls.class, it -> it.fetch(job, split, head)));
   }
 
   /**
@@ -125,30 +125,22 @@ public final class JobClient implements AutoCloseable {
    *
    * @throws CommandFailure if no node answers in time
    */
-  public synchronized MapReduceConnection connection() {
-    long deadline = System.nanoTime() + CONNECT_LIMIT.toNanos();
-    while (connection == null) {
-      try {
-        connection = connect.get();
-      } catch (CommandFailure e) {
-        if (System.nanoTime() - deadline > 0 || !Waits.pause(CONNECT_PAUSE)) {
-          throw e;
-        }
-      }
-    }
-    return connection;
+  public MapReduceConnection connection() {
+    return lane.get();
   }
 
   JobStatus submit(String job, JobSpec spec) {
-    return call(JobCall.of(Kind.SUBMIT, job, Optional.of(spec)))
-        .map(JobClient::job)
-        .orElseGet(() -> GfsConnection.await(connection().jobs().submit(job, spec)));
+    return GfsConnection.await(calls.submit(job, spec));
   }
 
-  JobStatus status(String job) {
-    return call(JobCall.of(Kind.STATUS, job, Optional.empty()))
-        .map(JobClient::job)
-        .orElseGet(() -> GfsConnection.await(connection().jobs().status(job)));
+  /** How a job stands. */
+  public JobStatus status(String job) {
+    return GfsConnection.await(calls.status(job));
+  }
+
+  /** See {@link MapReduceClient#list}. */
+  public List<JobStatus> list() {
+    return GfsConnection.await(calls.list());
   }
 
   /**
@@ -156,34 +148,25 @@ public final class JobClient implements AutoCloseable {
    * as when the node goes away, so the caller asks too, and cancels this in the end.
    */
   CompletableFuture<JobStatus> whenEnded(String job) {
-    if (link.isEmpty() || connection != null) {
+    if (socket.isEmpty() || lane.ifMade().isPresent()) {
       return connection().jobs().whenEnded(job).toCompletableFuture();
     }
     CompletableFuture<JobStatus> end = new CompletableFuture<>();
-    inBackground(
-        "troupe-job-end",
-        () -> {
-          // A link has one call at a time, and Ctrl-C needs the other one.
-          JobLink own = JobLink.to(socketOf(page.orElseThrow()), WHILE_A_JOB_RUNS).orElseThrow();
-          var unused = end.whenComplete((status, failure) -> own.close());
-          return own.call(JobCall.of(Kind.WHEN_ENDED, job, Optional.empty()))
-              .flatMap(Answer::job)
-              .map(end::complete);
-        });
+    OwnThread.execute(
+        () ->
+            SocketClient.to(socketOf(page.orElseThrow()), WHILE_A_JOB_RUNS)
+                .ifPresent(own -> awaitEnd(own, job, end)));
     return end;
+  }
+
+  private static void awaitEnd(SocketClient own, String job, CompletableFuture<JobStatus> end) {
+    var unused = end.whenComplete((status, failure) -> own.close());
+    own.attempt(JobCalls.class, node -> node.whenEnded(job)).ifPresent(end::complete);
   }
 
   /** Ends a job, and waits for the registry's answer. */
   public JobStatus kill(String job) {
-    return call(JobCall.of(Kind.KILL, job, Optional.empty()))
-        .map(JobClient::job)
-        .orElseGet(() -> GfsConnection.await(connection().jobs().kill(job)));
-  }
-
-  private static JobStatus job(Answer answer) {
-    return answer
-        .job()
-        .orElseThrow(() -> new JobRefusedException(false, answer.refusal().orElseThrow()));
+    return GfsConnection.await(calls.kill(job));
   }
 
   /** A node of this machine whose page shows jobs, if there is one. */
@@ -193,9 +176,9 @@ public final class JobClient implements AutoCloseable {
 
   @Override
   public void close() {
-    link.ifPresent(JobLink::close);
-    if (link.isPresent() && connection != null) {
-      connection.close();
+    if (socket.isPresent()) {
+      socket.get().close();
+      lane.ifMade().ifPresent(MapReduceConnection::close);
     }
   }
 }

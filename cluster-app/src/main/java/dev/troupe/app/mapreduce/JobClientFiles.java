@@ -2,11 +2,7 @@ package dev.troupe.app.mapreduce;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.app.gfs.GfsConnection;
-import dev.troupe.app.mapreduce.JobCall.Answer;
-import dev.troupe.app.mapreduce.JobCall.Kind;
 import dev.troupe.gfs.FileChunk;
-import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
@@ -29,20 +25,17 @@ import org.apache.pekko.Done;
 record JobClientFiles(JobClient client) implements JobFiles {
 
   private JobFiles lane() {
-    GfsConnection files = client.connection().files();
-    return new GfsJobFiles(files.gfs(), files.system());
+    return client.laneFiles();
   }
 
   @Override
   public CompletionStage<List<InputFile>> inputs(List<String> paths) {
-    Optional<Answer> answer = client.call(JobCall.of(Kind.INPUTS, paths, JobCall.NO_BYTES));
-    return answer.isPresent() ? completedFuture(answer.get().files()) : lane().inputs(paths);
+    return client.calls().inputs(paths);
   }
 
   @Override
   public CompletionStage<byte[]> head(JobSpec job, Split split) {
-    Optional<Answer> answer = client.call(JobCall.of(Kind.HEAD, job, split, JobCall.NO_BYTES));
-    return answer.isPresent() ? completedFuture(answer.get().bytes()) : lane().head(job, split);
+    return client.calls().head(job, split);
   }
 
   @Override
@@ -53,12 +46,12 @@ record JobClientFiles(JobClient client) implements JobFiles {
   @Override
   public CompletionStage<Done> fetch(
       JobSpec job, Split split, byte[] head, Path to, LongConsumer progress) {
-    Optional<Answer> answer = client.call(JobCall.of(Kind.FETCH, job, split, head));
+    Optional<byte[]> answer = client.fetchThroughNode(job, split, head);
     if (answer.isEmpty()) {
       return lane().fetch(job, split, head, to, progress);
     }
     try {
-      Files.write(to, answer.get().bytes());
+      Files.write(to, answer.get());
       return completedFuture(Done.getInstance());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
@@ -73,12 +66,8 @@ record JobClientFiles(JobClient client) implements JobFiles {
   @Override
   public CompletionStage<Done> save(Path from, String path, LongConsumer progress) {
     try {
-      if (Files.isRegularFile(from)
-          && Files.size(from) <= JobCall.MOST_BYTES
-          && client
-              .call(JobCall.of(Kind.WRITE, List.of(path), Files.readAllBytes(from)))
-              .isPresent()) {
-        return completedFuture(Done.getInstance());
+      if (Files.isRegularFile(from) && Files.size(from) <= JobCalls.MOST_BYTES) {
+        return client.calls().write(path, Files.readAllBytes(from));
       }
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);

@@ -3,6 +3,7 @@ package dev.troupe.app.mapreduce;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
@@ -42,9 +43,8 @@ public final class JobStartWarmUp {
       GfsConnection files = connection.files();
       GfsJobFiles gfs = new GfsJobFiles(files.gfs(), files.system());
       Place node = cluster.places().get(0);
-      JobSocket socket =
-          JobSocket.open(
-              node.data(), node.name(), node.http(), gfs, JobSocket.Registry.of(connection::jobs));
+      NodeSocket socket =
+          JobSocket.open(node.data(), node.name(), node.http(), gfs, connection::jobs);
       try (socket;
           JobClient client = JobClient.throughNode(cluster).orElse(JobClient.of(connection))) {
         JobClient.prepare(true);

@@ -5,6 +5,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.mapreduce.RegistryStatus;
 import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
@@ -17,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Shows MapReduce in the status and the metrics of the node with this name. */
-record MapReducePart(String name, MapReduceNode node, JobSocket socket, int mostWaiting)
+record MapReducePart(String name, MapReduceNode node, NodeSocket socket, int mostWaiting)
     implements NodeService.Running {
 
   @Override

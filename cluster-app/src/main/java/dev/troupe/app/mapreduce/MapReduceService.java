@@ -81,7 +81,7 @@ public final class MapReduceService implements DeclaredService {
             node.settings().name(),
             node.settings().httpPort(),
             files,
-            JobSocket.Registry.of(started::client)),
+            started::client),
         node.system().settings().config().getInt("troupe.mapreduce.waiting-jobs"));
   }
 

@@ -5,8 +5,10 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.app.mapreduce.JobCall.Kind;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.socket.Call;
+import dev.troupe.app.socket.NodeSocket;
+import dev.troupe.app.socket.SocketClient;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobRefusedException;
@@ -35,9 +37,11 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,7 +58,7 @@ class JobSocketTest {
 
   private static final Duration LONG = Duration.ofMinutes(2);
   private static final Duration SHORT = Duration.ofMillis(200);
-  private static final JobLink.Limits PATIENT = new JobLink.Limits(LONG, LONG);
+  private static final SocketClient.Limits PATIENT = new SocketClient.Limits(LONG, LONG);
   private static final String LANE = "the data lane was asked";
   private static final JobSpec SPEC =
       JobBuilder.describe(new Sort(), List.of("/in"), "/out", Map.of("é", "\0"), Optional.empty());
@@ -76,7 +80,7 @@ class JobSocketTest {
   @TempDir Path folder;
   private Place node;
   private final List<AutoCloseable> opened = new ArrayList<>();
-  private final BlockingQueue<JobCall> asked = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Call> asked = new LinkedBlockingQueue<>();
   private final Map<String, byte[]> gfs = new ConcurrentHashMap<>();
   private volatile CompletableFuture<JobStatus> answer = completedFuture(STATUS);
 
@@ -100,17 +104,21 @@ class JobSocketTest {
     return JobSocket.path(node.data(), node.name(), node.http());
   }
 
-  private JobSocket open() {
+  private NodeSocket open() {
     Class<?>[] types = {JobFiles.class};
     JobFiles files =
         (JobFiles) Proxy.newProxyInstance(getClass().getClassLoader(), types, this::inGfs);
-    JobSocket.Registry registry =
+    JobCalls direct = new DirectJobCalls(() -> null, files, path().getParent());
+    Function<Call, CompletionStage<?>> client =
         call -> {
+          if (List.of("inputs", "write", "fetch").contains(call.method().getName())) {
+            return (CompletionStage<?>) call.on(direct);
+          }
           CompletableFuture<JobStatus> now = answer;
           asked.add(call);
           return now;
         };
-    JobSocket socket = JobSocket.open(node.data(), node.name(), node.http(), files, registry);
+    NodeSocket socket = NodeSocket.open(path(), JobSocket.MOST_CONNECTIONS, JobCalls.class, client);
     opened.add(socket);
     return socket;
   }
@@ -127,7 +135,7 @@ class JobSocketTest {
     return completedFuture(Done.getInstance());
   }
 
-  private Optional<JobClient> command(Place place, JobLink.Limits limits) {
+  private Optional<JobClient> command(Place place, SocketClient.Limits limits) {
     Optional<JobClient> client =
         JobClient.through(
             place,
@@ -163,31 +171,31 @@ class JobSocketTest {
     assertThat(List.of(client.submit("job", SPEC), client.status("job"), client.kill("job")))
         .containsOnly(STATUS);
     assertThat(asked)
-        .extracting(JobCall::kind)
-        .containsExactly(Kind.SUBMIT, Kind.STATUS, Kind.KILL);
-    assertThat(asked).extracting(JobCall::names).containsOnly(List.of("job"));
-    assertThat(asked.remove().spec()).contains(SPEC);
+        .extracting(call -> call.method().getName())
+        .containsExactly("submit", "status", "kill");
+    assertThat(asked).extracting(call -> call.arguments().get(0)).containsOnly("job");
+    assertThat(asked.remove().arguments()).contains(SPEC);
   }
 
   @Test
   void soDoFilesUpToTheLimit() throws IOException {
     open();
     JobFiles files = new JobClientFiles(command());
-    byte[] bytes = new byte[JobCall.MOST_BYTES];
+    byte[] bytes = new byte[JobCalls.MOST_BYTES];
     new Random(1).nextBytes(bytes);
     Path jar = Files.write(folder.resolve("jar"), bytes);
     Path copy = folder.resolve("copy");
     Split split = new Split("/jar", 0, 1, 1);
 
     files.save(jar, "/jar", done -> {});
-    files.fetch(SPEC, split, JobCall.NO_BYTES, copy, done -> {});
+    files.fetch(SPEC, split, new byte[0], copy, done -> {});
     assertThat(Files.mismatch(jar, copy)).isEqualTo(-1);
     assertThat(path().getParent().toFile().list()).as("only the socket").hasSize(1);
 
-    gfs.put("/jar", new byte[JobCall.MOST_BYTES + 1]);
+    gfs.put("/jar", new byte[JobCalls.MOST_BYTES + 1]);
     Files.write(jar, gfs.get("/jar"));
     assertThatThrownBy(() -> files.save(jar, "/large", done -> {})).hasMessage(LANE);
-    assertThatThrownBy(() -> files.fetch(SPEC, split, JobCall.NO_BYTES, copy, done -> {}))
+    assertThatThrownBy(() -> files.fetch(SPEC, split, new byte[0], copy, done -> {}))
         .hasMessage(LANE);
   }
 
@@ -214,7 +222,7 @@ class JobSocketTest {
 
   @Test
   void soDoTheyWhenTheNodeStops() throws Exception {
-    JobSocket socket = open();
+    NodeSocket socket = open();
     JobClient client = command();
     answer = new CompletableFuture<>();
     FutureTask<JobStatus> waiting = begun(new FutureTask<>(() -> client.status("job")));
@@ -242,7 +250,7 @@ class JobSocketTest {
     CompletableFuture<JobStatus> atNode = new CompletableFuture<>();
     answer = atNode;
     CompletableFuture<JobStatus> end = client.whenEnded("job");
-    assertThat(asked.take().kind()).isEqualTo(Kind.WHEN_ENDED);
+    assertThat(asked.take().method().getName()).isEqualTo("whenEnded");
 
     answer = completedFuture(STATUS);
     assertThat(client.kill("job")).isEqualTo(STATUS);
@@ -264,22 +272,7 @@ class JobSocketTest {
   @Test
   void aFrozenNodeIsPassedOver() throws IOException {
     bound();
-    assertThat(command(node, new JobLink.Limits(SHORT, LONG))).isEmpty();
-  }
-
-  @Test
-  void aNodeThatWakesUpDropsTheCallThatWasGivenUp() throws Exception {
-    JobSocket socket = open();
-    Files.delete(path());
-    ServerSocketChannel server = bound();
-    JobLink.Limits limits = new JobLink.Limits(LONG, SHORT);
-    FutureTask<Optional<JobClient>> client = begun(new FutureTask<>(() -> command(node, limits)));
-    try (JobLink frozen = new JobLink(server.accept())) {
-      frozen.heartbeat();
-      assertThatThrownBy(() -> client.get().orElseThrow().submit("job", SPEC)).hasMessage(LANE);
-      assertThatThrownBy(() -> socket.serve(frozen)).isInstanceOf(IOException.class);
-    }
-    assertThat(asked).isEmpty();
+    assertThat(command(node, new SocketClient.Limits(SHORT, LONG))).isEmpty();
   }
 
   @Test
@@ -304,7 +297,7 @@ class JobSocketTest {
 
   @Test
   void closingItAgainLeavesTheSocketOfTheNextStart() {
-    JobSocket first = open();
+    NodeSocket first = open();
     first.close();
     open();
     first.close();

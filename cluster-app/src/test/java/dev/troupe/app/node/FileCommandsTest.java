@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.DraftNames;
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.Place;
+import dev.troupe.app.socket.NodeSocket;
+import dev.troupe.app.socket.SocketClient;
+import dev.troupe.gfs.Gfs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,13 +18,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,7 +72,7 @@ class FileCommandsTest {
                 Stream.of("--data=" + data))
             .toArray(String[]::new);
     assertThat(
-            TroupeCommand.commandLine()
+            TroupeCommand.commandLineFor(words)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(words))
@@ -111,6 +122,58 @@ class FileCommandsTest {
     assertThat(put.has("skipped")).isFalse();
     troupe(0, system + " get -r --parallel 16 @ ~/back");
     assertThat(tree("back")).isEqualTo(tree("tree"));
+  }
+
+  @Test
+  void aRefusedFileOfABatchFailsTheCopyAndCostsNoOther() throws IOException {
+    for (int i = 10; i < 50; i++) {
+      write("tree/" + i, i);
+    }
+    troupe(0, "gfs put ~/tree/11 @/12");
+    assertThat(troupe(1, "gfs put -r -T ~/tree @")).contains("/12 is there already");
+    assertThat(json("gfs stat @/11 @/12 @/13").findValuesAsText("length"))
+        .containsExactly("11", "11", "13");
+  }
+
+  /** Runs commands through a socket that hands each call to the node's, and tells their names. */
+  private List<String> relayed(String losesAnswerOf, Runnable commands) throws IOException {
+    Place node = ClusterFile.read(data).orElseThrow().places().get(0);
+    Path socket = NodeSocket.path(node.data().resolve("gfs-socket"), node.name(), node.http());
+    Path moved = Files.move(socket.getParent(), node.data().resolve("moved"));
+    List<String> answered = new CopyOnWriteArrayList<>();
+    try (SocketClient real =
+        SocketClient.to(moved.resolve(socket.getFileName()), SocketClient.LIMITS).orElseThrow()) {
+      NodeSocket relay =
+          NodeSocket.open(
+              socket,
+              8,
+              Gfs.class,
+              call -> {
+                CompletionStage<?> answer = real.call(call).orElseThrow();
+                answered.add(call.method().getName());
+                return call.method().getName().equals(losesAnswerOf)
+                    ? CompletableFuture.failedFuture(new IOException("killed"))
+                    : answer;
+              });
+      try (relay) {
+        commands.run();
+      }
+    } finally {
+      Files.move(moved, socket.getParent());
+    }
+    return answered;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"publishDraft", "rename", "readAt", "delete"})
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "temporary folders elsewhere have long paths")
+  void aCallWhoseAnswerIsLostWithItsNodeTakesEffectOnce(String lost) throws IOException {
+    Path file = write("a", 100);
+    List<String> lines = List.of("put ~/a @/a", "mv @/a @/b", "get @/b ~/b", "rm @/b");
+    assertThat(relayed(lost, () -> lines.forEach(line -> troupe(0, "gfs " + line))))
+        .containsSubsequence("writeDraft", "publishDraft", "rename", "readAt", "delete");
+    assertThat(here.resolve("b")).hasSameBinaryContentAs(file);
+    assertThat(troupe(0, "gfs ls @")).isEmpty();
   }
 
   /** The source has a folder of its own name, as many projects have. */

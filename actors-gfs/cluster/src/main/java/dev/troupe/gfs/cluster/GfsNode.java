@@ -2,6 +2,7 @@ package dev.troupe.gfs.cluster;
 
 import com.typesafe.config.Config;
 import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.cluster.Once;
 import dev.troupe.gfs.ChunkServerStatus;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -110,14 +112,36 @@ public final class GfsNode implements Extension {
   /** The same with settings of the caller's. */
   @InternalApi
   public Gfs connect(Network network, ClientSettings settings) {
+    return connect(network, settings, new SecureRandom());
+  }
+
+  private Gfs connect(Network network, ClientSettings settings, RandomGenerator random) {
     return Gfs.connect(
         node.system(),
         new GfsClientWorld(
             new MemberNetwork(network, node.network(), master::address),
             NodeClock.system(),
-            new SecureRandom(),
+            random,
             settings,
             List.of(node.address(GfsActors.CHUNK_SERVER))));
+  }
+
+  /** A further client, which draws its name from these numbers. */
+  @InternalApi
+  public Gfs connectNamedBy(RandomGenerator random) {
+    return connect(node.network(), ClientSettings.of(node.system().settings().config()), random);
+  }
+
+  /**
+   * Whether every possible master recognises a request that another process repeats under the same
+   * client's name. That came with the same release as objects.
+   */
+  @InternalApi
+  public boolean mastersKnowClientsByName() {
+    List<String> upgraded =
+        node.directory().playing(OBJECTS).stream().map(Directory.Node::name).toList();
+    return masterNode().filter(upgraded::contains).isPresent()
+        && upgraded.containsAll(node.groups().voters().keySet());
   }
 
   /** The name of the node that has the master now, where known. */

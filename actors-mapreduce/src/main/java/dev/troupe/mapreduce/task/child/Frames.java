@@ -31,8 +31,12 @@ public final class Frames {
     private final ByteSink bytes = new ByteSink(MOST);
 
     public Writer(WritableByteChannel out, Class<T> type) {
+      this(out, Codecs.<T>of(type));
+    }
+
+    public Writer(WritableByteChannel out, Codec<T> codec) {
       this.out = out;
-      codec = Codecs.of(type);
+      this.codec = codec;
     }
 
     public synchronized void write(T message) throws IOException {
@@ -52,8 +56,12 @@ public final class Frames {
     private final Codec<T> codec;
 
     public Reader(ReadableByteChannel in, Class<T> type) {
+      this(in, Codecs.<T>of(type));
+    }
+
+    public Reader(ReadableByteChannel in, Codec<T> codec) {
       this.in = in;
-      codec = Codecs.of(type);
+      this.codec = codec;
     }
 
     /**

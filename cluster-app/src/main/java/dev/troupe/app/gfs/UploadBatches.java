@@ -1,0 +1,117 @@
+package dev.troupe.app.gfs;
+
+import dev.troupe.app.Parallel;
+import dev.troupe.app.gfs.Upload.Step;
+import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.WriteOptions;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Runs the steps of an {@link Upload} in batches. The small files of a batch are written together,
+ * and then published together, so they share their messages and syncs.
+ */
+@InternalApi
+public record UploadBatches(GfsConnection connection, WriteOptions options, Progress progress) {
+
+  private static final int MOST_STEPS = 32;
+  private static final long MOST_BYTES = 1 << 20;
+
+  /** A step under way, and what finishes it once its batch is written. */
+  private record Begun(CompletionStage<?> written, Supplier<CompletionStage<FileStatus>> finish) {}
+
+  /**
+   * Returns the new files and folders in the order of the steps. One thread takes them one by one.
+   */
+  public List<FileStatus> run(List<Step> steps, Parallel parallel) throws IOException {
+    boolean many = steps.size() > MOST_STEPS;
+    if (many || Upload.size(steps) > MOST_BYTES) {
+      connection.useLane();
+    }
+    List<List<Step>> batches = cut(steps, many && parallel.threads() > 1 ? MOST_STEPS : 1);
+    return parallel.map(batches, Upload::size, batch -> write(batch, steps.size())).stream()
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  static List<List<Step>> cut(List<Step> steps, int mostSteps) throws IOException {
+    List<List<Step>> batches = new ArrayList<>();
+    List<Step> batch = List.of();
+    long bytes = 0;
+    for (Step step : steps) {
+      long size = step.folder() || isSmall(step) ? Upload.size(List.of(step)) : MOST_BYTES;
+      if (batch.isEmpty() || batch.size() == mostSteps || bytes + size >= MOST_BYTES) {
+        batch = new ArrayList<>();
+        batches.add(batch);
+        bytes = 0;
+      }
+      batch.add(step);
+      bytes += size;
+    }
+    return batches;
+  }
+
+  private static boolean isSmall(Step step) throws IOException {
+    return step.from().filter(Files::isRegularFile).isPresent()
+        && Files.size(step.from().get()) <= GfsSocket.SMALL_FILE;
+  }
+
+  /** A failure is thrown when the batch's other files are published, so they leave no drafts. */
+  private List<FileStatus> write(List<Step> batch, int allSteps) {
+    List<Begun> begun = batch.stream().map(this::begin).toList();
+    begun.forEach(step -> awaitEnd(step.written()));
+    List<CompletionStage<FileStatus>> finished =
+        begun.stream().map(step -> step.finish().get()).toList();
+    finished.forEach(UploadBatches::awaitEnd);
+    List<FileStatus> files = finished.stream().map(GfsConnection::await).toList();
+    files.forEach(file -> progress.addFile(allSteps));
+    return files;
+  }
+
+  private static void awaitEnd(CompletionStage<?> stage) {
+    stage.handle((result, failure) -> null).toCompletableFuture().join();
+  }
+
+  private Begun begin(Step step) {
+    try {
+      return smallContent(step)
+          .map(bytes -> draft(step.to(), bytes))
+          .orElseGet(() -> whole(new Upload(connection).run(step, options, progress)));
+    } catch (IOException e) {
+      return whole(CompletableFuture.failedFuture(e));
+    }
+  }
+
+  private static Begun whole(CompletionStage<FileStatus> file) {
+    return new Begun(file, () -> file);
+  }
+
+  private Begun draft(String path, byte[] bytes) {
+    Gfs gfs = connection.gfs();
+    progress.add(bytes.length);
+    CompletionStage<FileStatus> written = gfs.writeDraft(path, bytes, options);
+    return new Begun(
+        written,
+        () -> written.thenCompose(draft -> gfs.publishDraft(draft, path, options.overwrite())));
+  }
+
+  /** A file may have more than its size says, as those of /proc do. */
+  private static Optional<byte[]> smallContent(Step step) throws IOException {
+    if (!isSmall(step)) {
+      return Optional.empty();
+    }
+    try (InputStream in = Files.newInputStream(step.from().orElseThrow())) {
+      return Optional.of(in.readNBytes(GfsSocket.SMALL_FILE + 1))
+          .filter(bytes -> bytes.length <= GfsSocket.SMALL_FILE);
+    }
+  }
+}

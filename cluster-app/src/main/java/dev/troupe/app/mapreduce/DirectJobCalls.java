@@ -1,0 +1,87 @@
+package dev.troupe.app.mapreduce;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFiles.InputFile;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceClient;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Split;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+
+/**
+ * Makes {@link JobCalls} with the clients of this process, be it a node or a command.
+ *
+ * @param folder takes a fetched piece for a moment
+ */
+record DirectJobCalls(Supplier<MapReduceClient> jobs, JobFiles files, Path folder)
+    implements JobCalls {
+
+  @Override
+  public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
+    return jobs.get().submit(job, spec);
+  }
+
+  @Override
+  public CompletionStage<JobStatus> status(String job) {
+    return jobs.get().status(job);
+  }
+
+  @Override
+  public CompletionStage<JobStatus> whenEnded(String job) {
+    return jobs.get().whenEnded(job);
+  }
+
+  @Override
+  public CompletionStage<JobStatus> kill(String job) {
+    return jobs.get().kill(job);
+  }
+
+  @Override
+  public CompletionStage<List<JobStatus>> list() {
+    return jobs.get().list();
+  }
+
+  @Override
+  public CompletionStage<List<InputFile>> inputs(List<String> paths) {
+    return files.inputs(paths);
+  }
+
+  @Override
+  public CompletionStage<byte[]> head(JobSpec job, Split split) {
+    return files.head(job, split);
+  }
+
+  @Override
+  public CompletionStage<Done> write(String path, byte[] bytes) {
+    return files.write(path, bytes);
+  }
+
+  /** Blocks. */
+  @Override
+  public CompletionStage<byte[]> fetch(JobSpec job, Split split, byte[] head) {
+    try {
+      Path piece = Files.createTempFile(folder, "piece-", "");
+      try {
+        files.fetch(job, split, head, piece, bytes -> {}).toCompletableFuture().get();
+        return Files.size(piece) > MOST_BYTES
+            ? CompletableFuture.failedFuture(new IOException("too large for one answer: " + split))
+            : CompletableFuture.completedFuture(Files.readAllBytes(piece));
+      } finally {
+        Files.deleteIfExists(piece);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return CompletableFuture.failedFuture(e);
+    } catch (IOException | ExecutionException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package dev.troupe.app.mapreduce;
+
+import dev.troupe.mapreduce.JobFiles.InputFile;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Split;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+
+/**
+ * The calls of {@link MapReduceClient} and {@link JobFiles} that a node makes for a command. Each
+ * may be repeated over the data lane.
+ */
+interface JobCalls {
+
+  /** Of a file or a piece of one. More goes over the data lane, which streams it. */
+  int MOST_BYTES = 4 << 20;
+
+  CompletionStage<JobStatus> submit(String job, JobSpec spec);
+
+  CompletionStage<JobStatus> status(String job);
+
+  CompletionStage<JobStatus> whenEnded(String job);
+
+  CompletionStage<JobStatus> kill(String job);
+
+  CompletionStage<List<JobStatus>> list();
+
+  CompletionStage<List<InputFile>> inputs(List<String> paths);
+
+  CompletionStage<byte[]> head(JobSpec job, Split split);
+
+  /** Fails beyond {@link #MOST_BYTES}. */
+  CompletionStage<byte[]> fetch(JobSpec job, Split split, byte[] head);
+
+  CompletionStage<Done> write(String path, byte[] bytes);
+}
