@@ -54,7 +54,11 @@ class RepeatedChangeTest {
     } else {
       sim.network().heal();
     }
-    GfsWorld.on(sim.node("node"), user -> { var unused = change.apply(client(user, ticket)); });
+    GfsWorld.on(
+        sim.node("node"),
+        user -> {
+          var unused = change.apply(client(user, ticket));
+        });
     sim.runFor(Duration.ofMillis(sim.random().nextInt(1, 20)));
     switch (sim.random().nextInt(6)) {
       case 0 -> sim.node(GfsWorld.MASTER).tell(SimMasters.Command.TAKE_OVER);

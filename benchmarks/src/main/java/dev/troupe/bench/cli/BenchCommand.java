@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
     usageHelpAutoWidth = true,
     synopsisSubcommandLabel = "WHAT",
     subcommands = {
+      EverydayCommand.class,
       RaftCommand.class,
       GroupsCommand.class,
       RedisCommand.class,

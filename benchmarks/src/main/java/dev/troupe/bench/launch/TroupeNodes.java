@@ -62,10 +62,20 @@ public final class TroupeNodes {
     // redis-benchmark ends at the first error, and a stall belongs among the latencies.
     Files.writeString(
         folder.resolve("troupe.conf"), "troupe.redis.request-timeout = 5 s\n" + settings);
-    String port = Integer.toString(PortRow.free(PORTS_OF_NODE * (nodes + 1)));
-    started = true;
-    troupe("up", "--detach", "--base-port", port, "--nodes", Integer.toString(nodes));
+    up(PortRow.free(PORTS_OF_NODE * (nodes + 1)), nodes);
     findProcesses();
+  }
+
+  /** Runs only {@code up}, on the folder as it is. */
+  public void up(int basePort, int nodes) throws IOException, InterruptedException {
+    started = true;
+    troupe(
+        "up",
+        "--detach",
+        "--base-port",
+        Integer.toString(basePort),
+        "--nodes",
+        Integer.toString(nodes));
   }
 
   /** Starts those again that have ended; returns when they serve. */
@@ -107,6 +117,17 @@ public final class TroupeNodes {
     words.addAll(List.of("--data", folder.toString()));
     words.addAll(List.of(options));
     return Program.run(words, limit).out();
+  }
+
+  /** Whether this node of a status leads the store. */
+  public static boolean leadsStore(JsonNode node) {
+    for (JsonNode member : node.path("groups")) {
+      if (member.path("group").asText().equals("kv")
+          && member.path("role").asText().equals("leader")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Of all nodes in a status. */

@@ -29,11 +29,8 @@ final class TroupeServers implements StoreServers {
   /** The Redis port of the node whose member leads the store. */
   static Optional<Integer> leaderPort(JsonNode status) {
     for (JsonNode node : status.path("nodes")) {
-      for (JsonNode member : node.path("groups")) {
-        if (member.path("group").asText().equals("kv")
-            && member.path("role").asText().equals("leader")) {
-          return Optional.of(node.path("ports").path("redis").asInt());
-        }
+      if (TroupeNodes.leadsStore(node)) {
+        return Optional.of(node.path("ports").path("redis").asInt());
       }
     }
     return Optional.empty();

@@ -36,7 +36,12 @@ record Transfers(int clients, int accounts, Duration time) {
             moved + " transfers have left " + bank.total(0) + " and " + bank.total(1));
       }
       return new Stint(
-          made.sum(), timed.time(), timed.processor(), timed.p50Millis(), timed.p99Millis());
+          made.sum(),
+          timed.time(),
+          timed.processor(),
+          timed.p50Millis(),
+          timed.p99Millis(),
+          timed.counts());
     } finally {
       for (Bank.Teller teller : tellers) {
         teller.close();

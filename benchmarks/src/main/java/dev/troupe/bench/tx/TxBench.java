@@ -136,6 +136,7 @@ public record TxBench(
         timed.time(),
         timed.processor(),
         OptionalDouble.of(told.get().p50Millis()),
-        OptionalDouble.of(told.get().p99Millis()));
+        OptionalDouble.of(told.get().p99Millis()),
+        timed.counts());
   }
 }

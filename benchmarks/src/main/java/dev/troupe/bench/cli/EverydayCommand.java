@@ -1,0 +1,121 @@
+package dev.troupe.bench.cli;
+
+import dev.troupe.bench.everyday.Checkout;
+import dev.troupe.bench.everyday.EverydayTable;
+import dev.troupe.bench.everyday.EverydayTurn;
+import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.work.Stints;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code ./troupe bench everyday}. */
+@Command(
+    name = EverydayCommand.NAME,
+    description = {
+      "Measures what users wait for every day, beside an earlier commit.",
+      "That is a start, idle nodes, a listing, small files, a first job, and a leader's kill."
+    })
+final class EverydayCommand implements Callable<Integer> {
+
+  static final String NAME = "everyday";
+
+  @Spec private CommandSpec spec;
+  @Mixin private Reporting reporting;
+
+  @Option(
+      names = "--beside",
+      paramLabel = "COMMIT",
+      defaultValue = "08f2418d",
+      description =
+          "A commit, which is built once, or the folder of a checkout (default: ${DEFAULT-VALUE}).")
+  private String beside;
+
+  @Option(
+      names = "--files",
+      paramLabel = "N",
+      defaultValue = "2000",
+      description = "Tiny files to put (default: ${DEFAULT-VALUE}).")
+  private int files;
+
+  @Option(
+      names = "--rest",
+      paramLabel = "SECONDS",
+      defaultValue = "40",
+      description = "Time between the start and the idle work (default: ${DEFAULT-VALUE}).")
+  private int rest;
+
+  @Option(
+      names = "--idle",
+      paramLabel = "SECONDS",
+      defaultValue = "10",
+      description = "Length of the idle work (default: ${DEFAULT-VALUE}).")
+  private int idle;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Runs of each checkout (default: ${DEFAULT-VALUE}).")
+  private int runs;
+
+  @Override
+  public Integer call() throws Exception {
+    reporting.within("--files", files, 1, 40_000);
+    reporting.within("--rest", rest, 0, Bounds.MAX_SECONDS);
+    reporting.within("--idle", idle, 1, Bounds.MAX_SECONDS);
+    reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
+    Checkout ours = new Checkout("this one", Launcher.path(spec));
+    List<Checkout> both = List.of(other(ours), ours);
+    for (Checkout checkout : both) {
+      reporting.progress("building " + checkout.launcher().getParent() + ", unless it is built");
+      TroupeNodes.version(checkout.launcher());
+    }
+    reporting.begin();
+    Stints stints = new Stints(ours.name(), beside);
+    var plan = new EverydayTurn.Plan(Duration.ofSeconds(rest), Duration.ofSeconds(idle), files);
+    for (int run = 0; run < runs; run++) {
+      for (Checkout checkout : both) {
+        new EverydayTurn(
+                checkout,
+                plan,
+                reporting.data(NAME),
+                (work, stint) -> {
+                  stints.add(work, checkout.name(), stint);
+                  reporting.progress(
+                      checkout.name()
+                          + ", "
+                          + work.name()
+                          + ": "
+                          + stint.time().toMillis()
+                          + " ms");
+                })
+            .run();
+      }
+    }
+    reporting.end(
+        NAME,
+        EverydayTable.of(stints, ours.name(), beside),
+        Map.of("beside", beside, "files", files, "rest", rest, "idle", idle, "runs", runs),
+        stints.summary(),
+        stints.samples());
+    return 0;
+  }
+
+  private Checkout other(Checkout ours) throws InterruptedException {
+    try {
+      return ours.other(beside, reporting.programs(NAME));
+    } catch (IOException e) {
+      throw new ParameterException(
+          spec.commandLine(), "--beside needs a commit or a checkout: " + e.getMessage(), e);
+    }
+  }
+}
