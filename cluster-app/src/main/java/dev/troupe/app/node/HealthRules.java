@@ -12,6 +12,14 @@ final class HealthRules {
 
   private HealthRules() {}
 
+  /** A gateway is as well as the service whose data it serves. */
+  static ServiceStatus ofGateway(ServiceStatus own, ServiceStatus behind) {
+    if (behind.isReady()) {
+      behind.illness().ifPresent(own::degrade);
+    }
+    return new ServiceStatus(behind.problem(), own.details());
+  }
+
   /** A node's own part may be well while the master that it needs is away. */
   static Optional<String> lackOfMaster(
       Optional<String> home, Predicate<String> isAway, Duration uptime) {

@@ -205,6 +205,9 @@ final class PlayedServices implements NodeServices {
         HealthRules.lackOfMaster(
                 member.masters().node(service.role()), this::isPinnedAndAway, uptime)
             .ifPresent(status::degrade);
+      } else if (status.isReady() && !service.gatewayTo().isEmpty()) {
+        services.put(
+            service.role(), HealthRules.ofGateway(status, services.get(service.gatewayTo())));
       }
     }
   }
