@@ -43,7 +43,8 @@ public final class SettingsTemplate {
         start >= 0
             ? file.substring(file.indexOf('\n', start) + 1)
             : file.contains("\ntroupe." + name + " {") ? "\n" + file : "";
-    return commentedOut(own);
+    // A node refuses troupe.cluster, which is for applications.
+    return commentedOut(own.replaceAll("(?m)(^#.*\n)*^troupe\\.cluster\\..*\n+", ""));
   }
 
   private static String commentedOut(String settings) {
