@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>actors-gfs-s3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>actors-mapreduce-cluster</artifactId>
     </dependency>
     <dependency>

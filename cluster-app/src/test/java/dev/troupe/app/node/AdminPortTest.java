@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.backup.LiveCluster;
 import dev.troupe.app.ops.AdminFile;
 import dev.troupe.app.ops.AdminTunnel;
 import dev.troupe.app.ops.ClusterView;
@@ -38,7 +39,7 @@ class AdminPortTest {
 
   @BeforeAll
   static void start() throws Exception {
-    String init = "init 127.0.0.1 --base-port " + Ports.freeBase(1);
+    String init = "init 127.0.0.1 --with s3 --base-port " + Ports.freeBase(1);
     InitTest.run(0, init, "--out", top);
     InitTest.run(0, init, "--out", top.resolve("other"));
     Config config = NodeConfig.load(top.resolve("n1/node.conf"));
@@ -78,6 +79,11 @@ class AdminPortTest {
     admin(0, "gfs ls /");
     admin(0, "zk create /a b");
     assertThat(admin(2, "down")).contains("troupe down --config node.conf");
+  }
+
+  @Test
+  void aBackupMissesNeitherCertificatesNorGateways() {
+    assertThat(LiveCluster.ask(cluster).roles()).contains("gfs").doesNotContain("tls", "s3");
   }
 
   @Test

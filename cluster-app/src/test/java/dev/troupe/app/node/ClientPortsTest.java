@@ -68,7 +68,7 @@ class ClientPortsTest {
   private static final String OWN_SECRET = "of-the-settings";
   private static final String SETTINGS =
       """
-      troupe.node.with = [craq, aurora]
+      troupe.node.with = [craq, aurora, s3]
       troupe.clients {
         certificate = "%1$s/localhost.pem", key = "%1$s/ec.key"
         host = "0.0.0.0", allowed-networks = ["127.0.0.2"], login-required = on
@@ -89,6 +89,7 @@ class ClientPortsTest {
         case "sql" -> new Probe("\0\0\0\11\0\3\0\0\0", "SCRAM-SHA-256");
         case "hrana" -> get("/v3", "localhost", 401);
         case "webhdfs" -> get("/webhdfs/v1/?op=LISTSTATUS", "localhost", 401);
+        case "s3" -> get("/", "localhost", 403);
         default -> throw new AssertionError("add a probe for " + port);
       };
     }

@@ -31,7 +31,7 @@ class DegradedTest {
     NodesInThisJvm.configure(
         data,
         """
-        troupe.node.roles = [store, gfs, zookeeper]
+        troupe.node.roles = [store, gfs, zookeeper, s3]
         troupe { kv.max-bytes = 1 MiB, zookeeper.max-tree-bytes = 1 MiB, gfs.master.files = 2 }
         """);
     nodes = NodesInThisJvm.prepare(data, 1, 0);
@@ -65,6 +65,9 @@ class DegradedTest {
     assertThat(Commands.send(node, "GET", "/metrics").body())
         .contains("troupe_service_degraded{service=\"" + service + "\"} 1");
 
+    if (service.equals("gfs")) {
+      assertThat(Commands.send(node, "GET", "/health/s3").body()).contains(remedy);
+    }
     if (!delete.isEmpty()) {
       run(delete + " /a");
       await(() -> !isDegraded(service));

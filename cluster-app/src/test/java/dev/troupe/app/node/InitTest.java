@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.ops.ConfigFiles;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.NodeTls;
 import dev.troupe.net.tls.Credentials;
@@ -64,7 +65,7 @@ class InitTest {
 
   @Test
   void aNodesFolderIsCompleteWhereverItIsMoved() throws IOException {
-    init(0, "192.0.2.1 2001:db8::2 --with aurora,craq");
+    init(0, "192.0.2.1 2001:db8::2 --with aurora,craq,s3");
     Path moved = Files.move(top.resolve("n2"), top.resolve("a \"b\" $c"));
     NodeSettings n2 = node(moved.toString());
     assertThat(n2.data()).isEqualTo(moved.resolve("data"));
@@ -72,6 +73,7 @@ class InitTest {
         .as("for the other nodes")
         .isPresent();
     assertThat(n2.members()).containsOnlyKeys("n1", "n2");
+    assertThat(n2.allPorts()).containsEntry(DeclaredPort.named("s3"), 17413);
     assertThat(n2.roles()).contains("aurora", "craq", "store");
     assertThat(moved.toFile().list())
         .containsOnly("node.conf", "cert.pem", "key.pem", "ca.pem", "users.seed");

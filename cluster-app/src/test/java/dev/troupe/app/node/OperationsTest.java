@@ -72,6 +72,7 @@ class OperationsTest {
 
   @BeforeAll
   static void start() {
+    NodesInThisJvm.configure(folder, "troupe.node.with = [s3]");
     nodes = new NodesInThisJvm(folder, 3, AllServices::start);
     nodes.remember();
   }
@@ -246,7 +247,7 @@ class OperationsTest {
     }
   }
 
-  /** The nodes of this test have the usual roles. */
+  /** The nodes of this test lack this role. */
   private static String craqMeters() {
     try (NodeMetrics metrics = new NodeMetrics()) {
       CraqCounters none = new CraqCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
