@@ -52,7 +52,6 @@ final class Ports implements BeforeEachCallback {
     return cluster
         .workers(1)
         .config("troupe.gfs { sync = flush, replication = 1 }")
-        .config("troupe.gfs { heartbeat = 200ms, master.start-wait = 2s }")
         .configOfNode(name -> "troupe.cluster.gfs.chunkserver = " + name.equals("n1"))
         .start();
   }
