@@ -288,6 +288,8 @@ class FloorsTest {
         .resideInAnyPackage("dev.troupe.gfs..", "dev.troupe.mapreduce..", "dev.troupe.frangipani..")
         .and()
         .resideOutsideOfPackage("dev.troupe.*.cluster..")
+        .and()
+        .doNotHaveSimpleName("S3Node")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("dev.troupe..cluster..")
@@ -325,6 +327,11 @@ class FloorsTest {
         .dependOnClassesThat()
         .resideInAnyPackage("dev.troupe.raft.redis..", "io.netty..")
         .check(HOUSE);
+  }
+
+  @Test
+  void packagesOfTheS3PortFormNoCycle() {
+    slices().matching("dev.troupe.gfs.s3.(*)..").should().beFreeOfCycles().check(HOUSE);
   }
 
   @Test

@@ -8,7 +8,6 @@ import dev.troupe.gfs.s3.wire.S3Error;
 import dev.troupe.gfs.transfer.Transfers;
 import dev.troupe.net.http.HttpPort;
 import dev.troupe.net.http.HttpPortSettings;
-import dev.troupe.net.port.PortAccess;
 import java.net.URI;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -51,14 +50,7 @@ public final class S3Server implements AutoCloseable {
   }
 
   URI endpoint() {
-    PortAccess access = settings.access();
-    String host = access.address().isAnyLocalAddress() ? "127.0.0.1" : access.host();
-    return URI.create(
-        "%s://%s:%s"
-            .formatted(
-                settings.isEncrypted() ? "https" : "http",
-                host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host,
-                port()));
+    return settings.url("127.0.0.1", port());
   }
 
   /** How many are open. */

@@ -18,6 +18,7 @@ import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.apache.pekko.util.ByteStringBuilder;
 
 /** Decodes one request's body, and verifies it against all that the request declares. */
 @InternalApi
@@ -119,11 +120,14 @@ public final class Payload {
 
   /** The same all at once, for a body that is known to be short. */
   public CompletionStage<ByteString> allData(HttpEntity body, ActorSystem<?> system) {
-    return body instanceof HttpEntity.Strict strict
-        ? completedFuture(strict.getData()).thenApply(this::decode)
-        : completedFuture(data(body))
-            .thenCompose(
-                all -> all.runFold(ByteString.emptyByteString(), ByteString::concat, system));
+    if (body instanceof HttpEntity.Strict strict) {
+      return completedFuture(strict.getData()).thenApply(this::decode);
+    }
+    // Copied, since bytes that trickle in would each take an object.
+    ByteStringBuilder held = new ByteStringBuilder();
+    return completedFuture(data(body))
+        .thenCompose(all -> all.runForeach(bytes -> held.putBytes(bytes.toArrayUnsafe()), system))
+        .thenApply(done -> held.result());
   }
 
   /** The data among the body's next bytes. */

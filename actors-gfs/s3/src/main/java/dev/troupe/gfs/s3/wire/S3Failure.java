@@ -4,12 +4,15 @@ import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.objects.ObjectException;
 import dev.troupe.gfs.objects.ObjectProblem;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +114,14 @@ public final class S3Failure extends RuntimeException {
     return describe(new XmlWriter().open("Error"));
   }
 
+  /** The SDKs print the id, by which an operator finds the failure in the debug log. */
   public HttpResponse response() {
-    return xml().response().withStatus(error.status());
+    String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+    LOG.debug("S3 request {} has failed with {}: {}", id, error.code(), getMessage());
+    return xml()
+        .add("RequestId", id)
+        .response()
+        .withStatus(error.status())
+        .addHeader(RawHeader.create("x-amz-request-id", id));
   }
 }
