@@ -57,6 +57,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-raft</artifactId>
     </dependency>
@@ -314,6 +319,24 @@
               <abbrevLength>8</abbrevLength>
               <dateFormat>yyyy-MM-dd</dateFormat>
               <dateFormatTimeZone>UTC</dateFormatTimeZone>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Mistakes made on purpose, and who notices them: docs/internals/simulations.md. -->
+    <profile>
+      <id>mutants</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>false</skipTests>
+              <redirectTestOutputToFile>false</redirectTestOutputToFile>
+              <includes>
+                <include>**/MutantHunt.java</include>
+              </includes>
             </configuration>
           </plugin>
         </plugins>
