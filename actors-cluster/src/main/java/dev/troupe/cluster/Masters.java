@@ -6,6 +6,8 @@ import dev.troupe.replicated.ReplicatedGroup;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.annotation.InternalApi;
@@ -54,6 +56,12 @@ public interface Masters {
   @InternalApi
   default Set<String> candidates() {
     return Set.of();
+  }
+
+  /** Completes when the masters' journal may have grown; at once if this node cannot tell. */
+  @InternalApi
+  default CompletionStage<Void> nextWrite() {
+    return CompletableFuture.completedFuture(null);
   }
 
   /** Calls back when {@link #node} may have changed; the listener must not block. */

@@ -1,13 +1,17 @@
 package dev.troupe.cluster;
 
+import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
+import dev.troupe.raft.Raft;
 import dev.troupe.replicated.Leadership;
+import dev.troupe.replicated.RaftJournal;
 import dev.troupe.replicated.RaftSingleton;
 import dev.troupe.replicated.ReplicatedGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -78,6 +82,22 @@ final class ReplicatedMasters implements Masters {
   @Override
   public Set<String> candidates() {
     return member.map(ReplicatedGroup::membersIfLeader).orElse(Set.of());
+  }
+
+  @Override
+  public CompletionStage<Void> nextWrite() {
+    return member
+        .filter(group -> journalsInGroup())
+        .map(group -> Raft.get(system).nextCommit(group.settings().group()))
+        .orElseGet(Masters.super::nextWrite);
+  }
+
+  private boolean journalsInGroup() {
+    String named = MastersJournal.of(system).journalPluginId();
+    return RaftJournal.IDENTIFIER.equals(
+        named.isEmpty()
+            ? system.settings().config().getString("pekko.persistence.journal.plugin")
+            : named);
   }
 
   @Override

@@ -56,7 +56,10 @@ final class MasterHost implements MasterPeers {
 
   private ActorRef<Standby.Command> startStandby() {
     return node.system()
-        .systemActorOf(Standby.create(settings, new SecureRandom()), STANDBY, Props.empty());
+        .systemActorOf(
+            Standby.create(settings, new SecureRandom(), node.masters()::nextWrite),
+            STANDBY,
+            Props.empty());
   }
 
   @Override
