@@ -8,11 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * On the leader's node: ends a lease whose version it has seen unchanged for the lease's whole
@@ -22,37 +24,56 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
   sealed interface Command {}
 
+  private record Leads(boolean now) implements Command {}
+
   private record Look() implements Command {}
 
   private record Seen(GroupMessage reply) implements Command {}
 
   private final ReplicatedGroup group;
+  private final TimerScheduler<Command> timers;
+  private boolean looking;
 
   /** By version, which no two leases share. */
   private Map<Long, Long> firstSeenAt = Map.of();
 
-  private LeaseExpirer(ActorContext<Command> context, ReplicatedGroup group) {
+  private LeaseExpirer(
+      ActorContext<Command> context, TimerScheduler<Command> timers, ReplicatedGroup group) {
     super(context);
     this.group = group;
+    this.timers = timers;
+    ActorRef<Command> self = context.getSelf();
+    group.subscribe(now -> self.tell(new Leads(now.term() > 0)));
   }
 
   static Behavior<Command> create(ReplicatedGroup group) {
-    return Behaviors.setup(context -> new LeaseExpirer(context, group).lookLater());
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new LeaseExpirer(context, timers, group)));
   }
 
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
+        .onMessage(Leads.class, this::onLeads)
         .onMessage(Look.class, look -> onLook())
         .onMessage(Seen.class, this::onSeen)
         .build();
   }
 
-  private Behavior<Command> onLook() {
-    if (group.leadership().term() == 0) {
-      return lookLater();
+  private Behavior<Command> onLeads(Leads leads) {
+    if (leads.now()) {
+      timers.startTimerWithFixedDelay(new Look(), group.settings().checkInterval());
+    } else {
+      timers.cancelAll();
     }
-    getContext().pipeToSelf(ask(new ListLeases()), (reply, failure) -> new Seen(reply));
+    return this;
+  }
+
+  private Behavior<Command> onLook() {
+    if (!looking) {
+      looking = true;
+      getContext().pipeToSelf(ask(new ListLeases()), (reply, failure) -> new Seen(reply));
+    }
     return this;
   }
 
@@ -69,15 +90,11 @@ final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
       }
       firstSeenAt = still;
     }
-    return lookLater();
+    looking = false;
+    return this;
   }
 
   private CompletionStage<GroupMessage> ask(GroupMessage request) {
     return group.calls.ask(request, group.settings().memberTimeout());
-  }
-
-  private Behavior<Command> lookLater() {
-    getContext().scheduleOnce(group.settings().checkInterval(), getContext().getSelf(), new Look());
-    return this;
   }
 }

@@ -20,6 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Starts and stops a singleton on one node.
@@ -54,6 +55,7 @@ final class SingletonHost {
   }
 
   private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
   private final ReplicatedGroup group;
   private final String name;
   private final String proxyName;
@@ -64,10 +66,12 @@ final class SingletonHost {
 
   private SingletonHost(
       ActorContext<Command> context,
+      TimerScheduler<Command> timers,
       ReplicatedGroup group,
       String name,
       Function<Activation, Behavior<?>> behavior) {
     this.context = context;
+    this.timers = timers;
     this.group = group;
     this.name = name;
     this.proxyName = SingletonPaths.proxy(name);
@@ -78,11 +82,9 @@ final class SingletonHost {
   static Behavior<Command> create(
       ReplicatedGroup group, String name, Function<Activation, Behavior<?>> behavior) {
     return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Tick(), group.settings().checkInterval());
-          return Behaviors.setup(
-              context -> new SingletonHost(context, group, name, behavior).standby());
-        });
+        timers ->
+            Behaviors.setup(
+                context -> new SingletonHost(context, timers, group, name, behavior).standby()));
   }
 
   private Behavior<Command> standby() {
@@ -129,6 +131,11 @@ final class SingletonHost {
   private boolean isNews(Leadership now) {
     boolean news = now.term() != term;
     term = now.term();
+    if (term == 0) {
+      timers.cancelAll();
+    } else if (news) {
+      timers.startTimerWithFixedDelay(new Tick(), group.settings().checkInterval());
+    }
     return news;
   }
 
