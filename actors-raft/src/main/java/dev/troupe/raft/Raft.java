@@ -20,6 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -69,6 +71,7 @@ public final class Raft implements Extension {
   private final RaftSettings settings;
   private final PekkoHub hub;
   private final NodeBudget budget;
+  private final StatusFeed feed;
   private final Optional<Lanes> lanes;
   private final SecureRandom seeds = new SecureRandom();
   private final SortedMap<String, Started> groups = new ConcurrentSkipListMap<>();
@@ -86,6 +89,7 @@ public final class Raft implements Extension {
     this.budget = new NodeBudget(settings.node());
     this.lanes = Lanes.of(system, settings.lane());
     this.hub = new PekkoHub(system, settings.coalescing(), settings.heartbeatInterval(), lanes);
+    this.feed = new StatusFeed(system, this::status);
     Lanes.endWith(system);
   }
 
@@ -331,6 +335,12 @@ public final class Raft implements Extension {
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
         .thenApply(
             done -> asked.stream().map(CompletableFuture::join).filter(this::isHere).toList());
+  }
+
+  /** Tells the {@link #status} twice a second, until it is cancelled. */
+  @InternalApi
+  public Cancellable followStatus(Consumer<List<RaftStatus>> listener) {
+    return feed.subscribe(listener);
   }
 
   private boolean isHere(RaftStatus status) {

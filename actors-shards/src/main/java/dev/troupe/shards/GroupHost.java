@@ -68,6 +68,7 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
   private final Set<String> moving = new HashSet<>();
   private Map<String, Leader> leaders = Map.of();
   private boolean reporting;
+  private boolean wasAsked;
 
   private GroupHost(ActorContext<Command> context, Groups groups, HostSetup setup) {
     super(context);
@@ -109,7 +110,18 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
     return !setup.votes() || groups.hosting().spread();
   }
 
+  /** Otherwise no group can move, and no node wants this one's view. */
+  private boolean hasWork() {
+    return wasAsked
+        || tellsVoters()
+        || !setup.members().isEmpty()
+        || !groups.hosting().nodes().isEmpty();
+  }
+
   private void onTick() {
+    if (!hasWork()) {
+      return;
+    }
     long now = calls.now();
     views.values().removeIf(heard -> now - heard.nanos() > VoterReports.FRESH_NANOS);
     setup.members().values().forEach(member -> member.status(statusTo));
@@ -162,6 +174,10 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
 
   private void onHeartbeat(Heartbeat beat) {
     if (setup.votes()) {
+      if (!wasAsked) {
+        wasAsked = true;
+        heartbeats.add(heartbeat(), calls.now());
+      }
       heartbeats.add(beat, calls.now());
       ControllerState state = groups.state();
       boolean news = groups.leads(Shards.CONTROLLER) && state.version() > beat.known();

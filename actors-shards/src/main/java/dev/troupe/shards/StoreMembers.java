@@ -20,7 +20,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** A voter's part of the store: a member of the first group, of the controller, and of others. */
 final class StoreMembers implements StorePart {
   private static final Duration FIRST_LOOK_LIMIT = Duration.ofSeconds(5);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
   private final ClusterNode node;
   private final StoreHost host;
@@ -61,16 +60,13 @@ final class StoreMembers implements StorePart {
     Raft.get(system).status(FIRST_LOOK_LIMIT).thenAccept(part::look);
     StoreReport.serve(system, part::report);
     part.own.startHost(part.store.known(), () -> part.addresses.resolve(part.members.voters()));
-    var polling =
-        system
-            .scheduler()
-            .scheduleWithFixedDelay(LOOK_AGAIN, LOOK_AGAIN, part::poll, system.executionContext());
+    var polling = Raft.get(system).followStatus(part::onStatus);
     node.atStop(polling::cancel);
     return part;
   }
 
-  private void poll() {
-    Raft.get(node.system()).status(LOOK_AGAIN).thenAccept(this::look);
+  private void onStatus(List<RaftStatus> all) {
+    look(all);
     revision
         .toAsk()
         .forEach(

@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RoleGroup implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RoleGroup.class);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
   private static final Duration CHANGE_LIMIT = Duration.ofSeconds(10);
 
   private final ActorSystem<?> system;
@@ -72,15 +71,8 @@ public final class RoleGroup implements AutoCloseable {
    */
   <T> T startBy(BiFunction<SortedMap<String, String>, Boolean, T> member) {
     T started = member.apply(first, joins);
-    looking =
-        system
-            .scheduler()
-            .scheduleWithFixedDelay(LOOK_AGAIN, LOOK_AGAIN, this::look, system.executionContext());
+    looking = Raft.get(system).followStatus(this::follow);
     return started;
-  }
-
-  private void look() {
-    Raft.get(system).status(LOOK_AGAIN).thenAccept(this::follow);
   }
 
   private void follow(List<RaftStatus> groups) {

@@ -19,7 +19,7 @@ import org.apache.pekko.cluster.Cluster;
  * not among them.
  */
 public final class Roster implements AutoCloseable {
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+  private static final Duration FIRST_LIMIT = Duration.ofMillis(500);
 
   private volatile Optional<Set<String>> names = Optional.empty();
   private Cancellable looking;
@@ -29,27 +29,18 @@ public final class Roster implements AutoCloseable {
   /** Follows the role's nodes until it is closed. */
   public static Roster start(NodeContext node, String role) {
     Roster roster = new Roster();
-    roster.looking =
-        node.system()
-            .scheduler()
-            .scheduleWithFixedDelay(
-                Duration.ZERO,
-                LOOK_AGAIN,
-                () -> roster.look(node, role),
-                node.system().executionContext());
+    Raft raft = Raft.get(node.system());
+    raft.status(FIRST_LIMIT).thenAccept(groups -> roster.look(groups, node, role));
+    roster.looking = raft.followStatus(groups -> roster.look(groups, node, role));
     return roster;
   }
 
-  private void look(NodeContext node, String role) {
-    Raft.get(node.system())
-        .status(LOOK_AGAIN)
-        .thenAccept(
-            groups ->
-                names =
-                    of(node.settings(), groups, node.cluster().nodes(), role)
-                        .map(all -> withNonVoters(all, node, role))
-                        .map(all -> without(all, RetiringNodes.of(node.system()).names()))
-                        .or(() -> names));
+  private void look(List<RaftStatus> groups, NodeContext node, String role) {
+    names =
+        of(node.settings(), groups, node.cluster().nodes(), role)
+            .map(all -> withNonVoters(all, node, role))
+            .map(all -> without(all, RetiringNodes.of(node.system()).names()))
+            .or(() -> names);
   }
 
   private static Set<String> withNonVoters(Set<String> voters, NodeContext node, String role) {

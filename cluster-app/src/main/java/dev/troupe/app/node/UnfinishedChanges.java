@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class UnfinishedChanges {
   private static final Logger LOG = LoggerFactory.getLogger(UnfinishedChanges.class);
-  private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
 
   /** A learner that runs answers several heartbeats within this time. */
   private static final Duration SILENT = Duration.ofSeconds(2);
@@ -41,14 +41,9 @@ final class UnfinishedChanges {
     UnfinishedChanges changes = new UnfinishedChanges();
     Raft raft = Raft.get(system);
     NodeClock clock = NodeClock.system();
-    Runnable look =
-        () ->
-            raft.status(LOOK_AGAIN)
-                .thenApply(groups -> changes.look(groups, clock.monotonicNanos()))
-                .thenAccept(endings -> endings.forEach(ending -> carryOut(raft, ending)));
-    return system
-        .scheduler()
-        .scheduleWithFixedDelay(LOOK_AGAIN, LOOK_AGAIN, look, system.executionContext());
+    return raft.followStatus(
+        groups ->
+            changes.look(groups, clock.monotonicNanos()).forEach(ending -> carryOut(raft, ending)));
   }
 
   synchronized List<Ending> look(List<RaftStatus> groups, long nanos) {
@@ -75,10 +70,10 @@ final class UnfinishedChanges {
   /** The leader refuses a second addition while the first goes on, which does no harm. */
   private static void carryOut(Raft raft, Ending ending) {
     if (ending.admit()) {
-      raft.addMember(ending.group(), ending.learner(), ending.address(), LOOK_AGAIN);
+      raft.addMember(ending.group(), ending.learner(), ending.address(), ANSWER_LIMIT);
     } else {
       LOG.warn("{} does not answer: the group {} drops it", ending.learner(), ending.group());
-      raft.removeMember(ending.group(), ending.learner(), LOOK_AGAIN);
+      raft.removeMember(ending.group(), ending.learner(), ANSWER_LIMIT);
     }
   }
 }
