@@ -24,7 +24,7 @@ public interface RaftNetwork {
 
   /**
    * The same for the heartbeat to a follower that lacks nothing, and for its answer. The answer may
-   * wait for a few heartbeat intervals.
+   * wait for its node's next beat.
    */
   @InternalApi
   default void toMemberWithBeat(String node, Object message) {

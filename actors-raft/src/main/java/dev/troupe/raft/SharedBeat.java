@@ -23,9 +23,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
 
-  /** Answers wait up to so many beats for a heartbeat that goes their way. */
-  private static final int ANSWER_BEATS = 3;
-
   sealed interface Command {}
 
   /** This group's leader has handed over its heartbeats, and waits for the next beat. */
@@ -39,16 +36,11 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
     FLUSH
   }
 
-  private static final class Outbox {
-    final Map<String, Beat> byGroup = new LinkedHashMap<>();
-    int beatsLeft = ANSWER_BEATS;
-  }
-
   private final TimerScheduler<Command> timers;
   private final HeartbeatHub.Links links;
   private final Duration interval;
   private final Set<String> leaders = new LinkedHashSet<>();
-  private final Map<String, Outbox> byPeer = new LinkedHashMap<>();
+  private final Map<String, Map<String, Beat>> byPeer = new LinkedHashMap<>();
   private boolean flushScheduled;
 
   private SharedBeat(
@@ -83,14 +75,15 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
 
   private Behavior<Command> onRemind(Remind remind) {
     leaders.add(remind.group());
+    scheduleFlush();
     return keepBeating();
   }
 
   private Behavior<Command> onCarry(Carry carry) {
-    Outbox outbox = byPeer.computeIfAbsent(carry.peer(), none -> new Outbox());
-    outbox.byGroup.put(carry.group(), new Beat(carry.group(), carry.message()));
+    byPeer
+        .computeIfAbsent(carry.peer(), none -> new LinkedHashMap<>())
+        .put(carry.group(), new Beat(carry.group(), carry.message()));
     if (carry.message() instanceof RaftMessage.AppendEntries) {
-      outbox.beatsLeft = 0;
       scheduleFlush();
     }
     return keepBeating();
@@ -112,26 +105,22 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
   }
 
   private Behavior<Command> onBeat() {
-    if (leaders.isEmpty() && byPeer.isEmpty()) {
+    if (!leaders.isEmpty()) {
+      leaders.forEach(group -> links.toMember(group, RaftNode.Timeout.HEARTBEAT));
+      leaders.clear();
+    } else if (!byPeer.isEmpty()) {
+      scheduleFlush();
+    } else {
       timers.cancel(Signal.BEAT);
     }
-    leaders.forEach(group -> links.toMember(group, RaftNode.Timeout.HEARTBEAT));
-    leaders.clear();
-    byPeer.values().forEach(outbox -> outbox.beatsLeft--);
-    return sendDue();
+    return this;
   }
 
   private Behavior<Command> onFlush() {
     flushScheduled = false;
-    return sendDue();
-  }
-
-  private Behavior<Command> sendDue() {
-    for (String peer : List.copyOf(byPeer.keySet())) {
-      if (byPeer.get(peer).beatsLeft <= 0) {
-        links.toPeer(peer, new Bundle(List.copyOf(byPeer.remove(peer).byGroup.values())));
-      }
-    }
+    byPeer.forEach(
+        (peer, byGroup) -> links.toPeer(peer, new Bundle(List.copyOf(byGroup.values()))));
+    byPeer.clear();
     return this;
   }
 }

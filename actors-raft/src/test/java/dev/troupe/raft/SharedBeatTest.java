@@ -25,7 +25,7 @@ class SharedBeatTest implements HeartbeatHub.Links {
   public void toMember(String group, RaftNode.Command message) {}
 
   @Test
-  void heartbeatsShareOneMessageAndTakeTheAnswersForTheirPeerAlong() {
+  void eachPeerGetsOneMessageWithAllHeartbeatsAndTheLatestAnswers() {
     var beat = BehaviorTestKit.create(SharedBeat.create(this, Duration.ofMillis(100)));
     beat.run(new SharedBeat.Carry("n2", "a", ANSWER));
     beat.run(new SharedBeat.Carry("n2", "a", ANSWER));
@@ -34,6 +34,6 @@ class SharedBeatTest implements HeartbeatHub.Links {
     beat.run(new SharedBeat.Carry("n2", "d", HEARTBEAT));
     beat.runOne();
 
-    assertThat(sent).containsExactly("n2[a, c, d]");
+    assertThat(sent).containsExactly("n2[a, c, d]", "n3[b]");
   }
 }

@@ -131,7 +131,11 @@ final class RaftWorld implements AutoCloseable {
           RaftClock clock = clock(world);
           exercise.nodeStarts(world.nodeName());
           RaftNetwork network =
-              reads.answering(world.nodeName(), settings.reads().lease(), network(world, parts));
+              parts.network(
+                  context,
+                  world,
+                  reads.answering(
+                      world.nodeName(), settings.reads().lease(), network(world, parts)));
           SnapshotFiles snapshots = new SimSnapshots(world.files());
           properties.written().areIn(snapshots, world.nodeName());
           ClientBounds bounds = new ClientBounds(settings.client());

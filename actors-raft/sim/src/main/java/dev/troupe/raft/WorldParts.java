@@ -4,6 +4,7 @@ import dev.troupe.testkit.sim.SimNodeContext;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** What a {@link RaftWorld} is made of, where a test wants it otherwise than usual. */
 interface WorldParts {
@@ -56,6 +57,11 @@ interface WorldParts {
   /** Called before a message goes from one node to another; false if it is lost. */
   default boolean carries(String from, String to, Object message) {
     return true;
+  }
+
+  /** The network of a node's member and client, which are children of this context. */
+  default RaftNetwork network(ActorContext<?> context, SimNodeContext node, RaftNetwork usual) {
+    return usual;
   }
 
   /** A behaviour in the place of a node's member and client, in some life of it. */
