@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public final class LocalCluster {
 
   private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration START_POLL = Duration.ofMillis(250);
   private static final Duration PORT_LIMIT = Duration.ofSeconds(3);
   private static final String HOST = "127.0.0.1";
   private static final int SHOWN_LINES = 15;
@@ -107,6 +108,7 @@ public final class LocalCluster {
    */
   public ClusterView awaitReady(Map<Place, Process> started, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
+    started.keySet().forEach(place -> awaitOne(place, started, deadline));
     while (true) {
       failIfEnded(started);
       ClusterView view = view();
@@ -127,6 +129,17 @@ public final class LocalCluster {
             "not ready within " + limit.toSeconds() + " s: " + String.join(", ", unready));
       }
     }
+  }
+
+  /** Each question takes processor time from the start, so only one node is asked at a time. */
+  private void awaitOne(Place place, Map<Place, Process> started, long deadline) {
+    Waits.until(
+        Duration.ofNanos(deadline - System.nanoTime()),
+        START_POLL,
+        () -> {
+          failIfEnded(started);
+          return client.ask(List.of(place)).get(0).unready().isEmpty();
+        });
   }
 
   private static void failIfEnded(Map<Place, Process> started) {
