@@ -129,7 +129,8 @@ public final class ClusterNode implements Extension {
   }
 
   /** Known before the cluster has formed. */
-  int expectedVoters() {
+  @InternalApi
+  public int expectedVoters() {
     return keepsVoters ? groups.voters().size() : configuredVoters;
   }
 

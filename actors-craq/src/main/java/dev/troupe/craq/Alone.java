@@ -19,13 +19,19 @@ final class Alone extends Member {
 
   @Override
   void onEntry() {
+    sequencer.onEntry();
     committer.commit();
     beginReading(true);
   }
 
   @Override
-  void onDurable() {
+  void onProgress() {
     committer.commit();
+  }
+
+  @Override
+  long idleNanos() {
+    return sequencer.idleNanos();
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.troupe.craq.Journal.Appended;
 import dev.troupe.craq.Store.Durability;
 import dev.troupe.craq.Store.Row;
 import dev.troupe.craq.Write.Totals;
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoMessage;
 import java.io.UncheckedIOException;
@@ -26,7 +27,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * One member's copy of a chain. Committed writes are in the store. The later ones are in memory and
- * make their keys dirty (CRAQ §2.3); up to {@link #durable} they are in the journal too.
+ * make their keys dirty (CRAQ §2.3); up to {@link #durable} they are in the journal too. Those
+ * behind {@link #confirmed} were only offered, and may be replaced.
  *
  * <p>It belongs to one actor, but any thread may call {@link #isDirty}, {@link #stored}, {@link
  * #totals}, {@link #newestTotals} and {@link #clears}.
@@ -40,12 +42,19 @@ final class ChainLog {
    * their writes, so their keys are dirty until those are committed again.
    *
    * @param since that of the {@link Chain.Copy}
+   * @param truncations how often the copy has replaced offered writes
    */
+  @Growing
   record Saved(
-      long since, long committed, Totals totals, List<Sessions.Saved> sessions, List<Write> pending)
+      long since,
+      long committed,
+      Totals totals,
+      List<Sessions.Saved> sessions,
+      List<Write> pending,
+      long truncations)
       implements KryoMessage {
     static Saved empty(long since, long committed) {
-      return new Saved(since, committed, Totals.NONE, List.of(), List.of());
+      return new Saved(since, committed, Totals.NONE, List.of(), List.of(), 0);
     }
   }
 
@@ -65,6 +74,10 @@ final class ChainLog {
   private final AtomicLong clears = new AtomicLong();
   private Sessions sessions;
   private long since;
+  private long truncations;
+  private long committedTerm;
+  private long confirmed;
+  private long recovered;
   private long durable;
   private long last;
   private long lastClear;
@@ -93,12 +106,16 @@ final class ChainLog {
     since = saved.since();
     last = saved.committed();
     committed = last;
+    confirmed = last;
+    committedTerm = 0;
+    truncations = saved.truncations();
     lastClear = 0;
     lastForAll = 0;
     newestTotals = saved.totals();
     totals = newestTotals;
     saved.pending().forEach(this::append);
     durable = last;
+    recovered = last;
   }
 
   /** 0 unless this is a whole copy. */
@@ -112,6 +129,32 @@ final class ChainLog {
 
   long durable() {
     return durable;
+  }
+
+  /** All members before this one have the same writes on disk up to here. */
+  long confirmed() {
+    return confirmed;
+  }
+
+  /** The last write that is on this member's disk and on all those before it. */
+  long stable() {
+    return Math.min(durable, confirmed);
+  }
+
+  /**
+   * Whether it holds writes from before its start that may have been committed, or lost by others.
+   */
+  boolean isInDoubt() {
+    return confirmed < recovered;
+  }
+
+  long truncations() {
+    return truncations;
+  }
+
+  /** Of a write from the committed one to the last; 0 if it is unknown. */
+  long termAt(long number) {
+    return number == committed ? committedTerm : pending.get(number).term();
   }
 
   long last() {
@@ -157,9 +200,9 @@ final class ChainLog {
     return lastClear > committed ? null : stored(key);
   }
 
-  /** The writes behind a number that are durable and not committed. */
-  Collection<Write> durableAfter(long number) {
-    return pending.subMap(number, false, durable, true).values();
+  /** The uncommitted writes behind one number, up to another. */
+  Collection<Write> between(long after, long upTo) {
+    return pending.subMap(after, false, upTo, true).values();
   }
 
   void append(Write write) {
@@ -169,6 +212,9 @@ final class ChainLog {
     }
     last = write.number();
     pending.put(last, write);
+    if (write.term() == 0) { // such a write is never offered
+      confirmed = last;
+    }
     pendingBytes.addAndGet(write.size());
     if (write.caller() != null) {
       pendingCalls.add(new CallId(write.caller()));
@@ -183,6 +229,35 @@ final class ChainLog {
       lastForAll = last;
     }
     newestTotals = write.totals();
+  }
+
+  void confirm(long number) {
+    confirmed = Math.max(confirmed, Math.min(number, last));
+  }
+
+  /** Drops the writes from a number on. Other threads never see a key clean that stays dirty. */
+  void truncate(long from) {
+    while (last >= from) {
+      Write dropped = pending.remove(last--);
+      pendingBytes.addAndGet(-dropped.size());
+      if (dropped.caller() != null) {
+        pendingCalls.remove(new CallId(dropped.caller()));
+      }
+    }
+    lastClear = 0;
+    newestTotals = totals;
+    for (Write kept : pending.values()) {
+      if (kept.key() != null) {
+        dirty.put(kept.key(), kept);
+      }
+      lastClear = kept.clears() ? kept.number() : lastClear;
+      newestTotals = kept.totals();
+    }
+    dirty.values().removeIf(write -> write.number() > last);
+    lastForAll = Math.min(lastForAll, last);
+    durable = Math.min(durable, last);
+    recovered = Math.min(recovered, last);
+    truncations++;
   }
 
   void onDurable(long number) {
@@ -220,13 +295,19 @@ final class ChainLog {
     }
     totals = write.totals();
     committed = write.number();
+    committedTerm = write.term();
+    confirm(write.number());
   }
 
   /** Events of an earlier copy, and those that the saved state includes, change nothing. */
   void replay(Appended event) {
-    if (event.since() == since) {
+    if (event.since() == since && event.truncations() >= truncations) {
+      if (event.truncations() > truncations) {
+        truncate(event.writes().get(0).number());
+      }
       event.writes().stream().filter(write -> write.number() > last).forEach(this::append);
       durable = last;
+      recovered = last;
       commit(event.committed(), Durability.UNLOGGED);
     }
   }
@@ -256,14 +337,15 @@ final class ChainLog {
 
   /** The state without what is pending, for a joiner, which has no whole copy yet. */
   Saved start() {
-    return new Saved(0, committed, totals, sessions.save(), List.of());
+    return new Saved(0, committed, totals, sessions.save(), List.of(), 0);
   }
 
   /** With the pending writes, so that a stalled chain keeps no event from being deleted. */
   void save(Durability durability) {
     if (since != 0) {
-      List<Write> kept = new ArrayList<>(durableAfter(committed));
-      byte[] saved = codec.toBytes(new Saved(since, committed, totals, sessions.save(), kept));
+      List<Write> kept = new ArrayList<>(pending.values());
+      byte[] saved =
+          codec.toBytes(new Saved(since, committed, totals, sessions.save(), kept, truncations));
       store.write(List.of(new Row(Rows.saved(chain), saved)), durability);
     }
   }
@@ -274,10 +356,11 @@ final class ChainLog {
     save(Durability.SYNCED);
   }
 
-  void found(long epoch) {
+  void found(long epoch, Durability durability) {
     drop();
     restore(Saved.empty(0, (epoch - 1) << WRITES_PER_EPOCH_BITS));
-    complete(epoch);
+    since = epoch;
+    save(durability);
   }
 
   /** Gives the copy up, and leaves its items in the store. */

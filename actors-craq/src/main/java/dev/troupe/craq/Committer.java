@@ -38,7 +38,10 @@ final class Committer {
 
   /** The tail answers the router itself, which saves the way back along the chain (CR §3). */
   void commit() {
-    for (Write write : log.commit(log.durable(), Durability.UNLOGGED)) {
+    if (log.stable() == log.committed()) {
+      return;
+    }
+    for (Write write : log.commit(log.stable(), Durability.UNLOGGED)) {
       Caller caller = write.caller();
       if (caller != null) {
         member.reply(caller, new Done(write.result(), caller.wantsItem() ? write.item() : null));

@@ -33,6 +33,7 @@ record CraqClient(Host host, Calls calls, ActorRef<Router.Input> router, Long to
   static CraqClient start(Host host, Supplier<Store> store, Spawner spawner) {
     Calls calls = new Calls(host);
     ActorRef<Router.Input> router = spawner.spawn(Router.create(host, calls), Router.NAME);
+    spawner.spawn(host.outbox().inbox(), Outbox.INBOX);
     spawner.spawn(Server.create(host, store, router), Server.NAME);
     return new CraqClient(host, calls, router, null);
   }

@@ -74,5 +74,8 @@ public final class CraqKryo implements KryoModule {
     table.add(70_252, Configuration.Replaced.class);
     table.add(70_253, CraqMessage.Denied.class);
     table.add(70_254, CraqMessage.Recalled.class);
+    table.add(70_255, CraqMessage.Offer.class);
+    table.add(70_256, CraqMessage.Batch.class);
+    table.add(70_257, CraqMessage.Batch.Part.class);
   }
 }

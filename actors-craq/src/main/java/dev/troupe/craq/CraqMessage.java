@@ -14,14 +14,14 @@ interface CraqMessage extends KryoMessage {
   /** A message with more data takes the data connection, so that no lease waits behind it. */
   int BULK_BYTES = 64 << 10;
 
+  /** About what it takes of the heap. */
+  default long size() {
+    return Write.OVERHEAD;
+  }
+
   /** A member drops a message of an older epoch, and keeps one of a newer epoch for later. */
   sealed interface ToMember extends CraqMessage, Member.Input {
     long epoch();
-
-    /** About what it takes of the heap. */
-    default long size() {
-      return Write.OVERHEAD;
-    }
   }
 
   sealed interface ToManager extends CraqMessage, Manager.Input {}
@@ -57,7 +57,7 @@ interface CraqMessage extends KryoMessage {
   /** To the tail. */
   record Scan(long epoch, Caller caller, Optional<Key> after) implements ToMember {}
 
-  /** To the successor: writes that are on the sender's disk, in their order. */
+  /** To the successor: writes that are on the disks of all members before it, in their order. */
   record Forward(long epoch, List<Write> writes, boolean carriesData) implements ToMember, Bulk {
     @Override
     public long size() {
@@ -65,15 +65,41 @@ interface CraqMessage extends KryoMessage {
     }
   }
 
-  /** To the successor, on the path of the writes before it: has it all up to {@code sent}? */
-  record Poll(long epoch, long serial, long sent, boolean carriesData) implements ToMember, Bulk {}
+  /** To the successor: writes that may still be lost, in the term of the write before them. */
+  record Offer(long epoch, List<Write> writes) implements ToMember {
+    @Override
+    public long size() {
+      return Write.size(writes);
+    }
+  }
+
+  /**
+   * To the successor, on the path of the writes before it: has it all up to {@code sent}? It also
+   * confirms that those are on the disks of all members before it.
+   *
+   * @param term of the write {@code sent}
+   * @param quiet whether only a lack is answered
+   */
+  @Growing
+  record Poll(
+      long epoch,
+      long serial,
+      long sent,
+      boolean carriesData,
+      long term,
+      long committed,
+      boolean quiet)
+      implements ToMember, Bulk {}
 
   /**
    * To the predecessor.
    *
+   * @param last the last confirmed write
    * @param lacking the serial of a poll that has shown lost writes, or 0
+   * @param upgraded whether the sender knows {@link Offer} and {@link Batch}
    */
-  record Ack(long epoch, long last, long durable, long committed, long lacking)
+  @Growing
+  record Ack(long epoch, long last, long durable, long committed, long lacking, boolean upgraded)
       implements ToMember {}
 
   /** To the tail: CRAQ's version query (§2.3). */
@@ -123,12 +149,25 @@ interface CraqMessage extends KryoMessage {
   record Reply(int chain, long session, long number, Answer answer)
       implements CraqMessage, Router.Input, Bulk {
     @Override
+    public long size() {
+      if (answer instanceof Done done) {
+        return Write.OVERHEAD + (done.item() == null ? 0L : done.item().value().length);
+      }
+      return answer instanceof Described ? BULK_BYTES : Write.OVERHEAD;
+    }
+
+    @Override
     public boolean carriesData() {
       return answer instanceof Scanned
           || (answer instanceof Done done
               && done.item() != null
               && done.item().value().length > BULK_BYTES);
     }
+  }
+
+  /** The small messages of all chains from one node to another, in their order. */
+  record Batch(String from, List<Part> parts) implements CraqMessage {
+    record Part(String actor, CraqMessage message) {}
   }
 
   sealed interface Answer {}

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,7 +42,8 @@ public final class CraqNode implements Extension {
 
   private final Host host;
   private final CraqClient client;
-  private final List<String> actors = new ArrayList<>(List.of(Router.NAME, Server.NAME));
+  private final List<String> actors =
+      new ArrayList<>(List.of(Router.NAME, Server.NAME, Outbox.INBOX));
 
   private CraqNode(ActorSystem<?> system) {
     CraqSettings settings = CraqSettings.of(system.settings().config());
@@ -49,12 +51,15 @@ public final class CraqNode implements Extension {
     Directory directory = node.directory();
     Masters masters = node.masters();
     DispatcherSelector members = DispatcherSelector.fromConfig(CraqSettings.DISPATCHER);
+    Outbox outbox =
+        new Outbox(
+            node.network(), node.name(), system.dispatchers().lookup(members), artery(system));
     host =
         new Host(
             node.name(),
             settings,
-            new Outbox(
-                node.network(), node.name(), system.dispatchers().lookup(members), artery(system)),
+            outbox,
+            outbox,
             NodeClock.system(),
             new SecureRandom(),
             name -> directory.nodes().containsKey(name),
@@ -64,11 +69,13 @@ public final class CraqNode implements Extension {
             Optional.ofNullable(directory.nodes().get(name))
                 .filter(Directory.Node::reachable)
                 .isEmpty();
+    IntSupplier expectedNodes =
+        () -> Math.max(node.expectedVoters(), directory.playing(ROLE).size());
     actors.addAll(
         masters.host(
             MASTERS_ROLE,
             Manager.NAME,
-            run -> Manager.create(host.on(run.network()), isSuspected)));
+            run -> Manager.create(host.on(run.network()), isSuspected, expectedNodes)));
     DiskAccount account =
         DiskBudget.of(system).forData(ROLE, node.folder(ROLE), settings.keptFree());
     client =
@@ -79,7 +86,7 @@ public final class CraqNode implements Extension {
               @Override
               public <M> ActorRef<M> spawn(Behavior<M> behavior, String name) {
                 // The server stays apart, so that a wait for the disk holds up no lease.
-                Props props = name.equals(Router.NAME) ? members : Props.empty();
+                Props props = name.equals(Server.NAME) ? Props.empty() : members;
                 return system.systemActorOf(behavior, name, props);
               }
             });
@@ -129,10 +136,13 @@ public final class CraqNode implements Extension {
     return host.meters().read(host.lease().get());
   }
 
-  /** Whether this node knows the chains, and has a lease. */
+  /** Whether this node has taken its places in the chains, and has a lease. */
   public boolean isReady() {
     Lease lease = host.lease().get();
-    return lease != null && !lease.replicas().isEmpty() && lease.isValid(host.now());
+    return lease != null
+        && !lease.replicas().isEmpty()
+        && lease.isValid(host.now())
+        && lease.replicas().stream().allMatch(replica -> replica.report.epoch() > 0);
   }
 
   /** Why the manager grants this node no lease, if it has said so. */

@@ -45,6 +45,10 @@ final class DirtyReads {
     }
   }
 
+  boolean areWaiting() {
+    return !waiting.isEmpty();
+  }
+
   /** Sends a query if a read waits. */
   void ask() {
     underWay = !waiting.isEmpty();

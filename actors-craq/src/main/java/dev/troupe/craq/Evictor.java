@@ -60,6 +60,11 @@ final class Evictor {
   /** A chain may exceed its share while the node's other chains leave theirs unused. */
   private boolean isTooLarge() {
     Lease lease = member.host.lease().get();
+    return lease != null && exceedsShare() && lease.footprints().getAverage() > share;
+  }
+
+  boolean exceedsShare() {
+    Lease lease = member.host.lease().get();
     if (!member.host.settings().evicts() || lease == null) {
       return false;
     }
@@ -67,7 +72,7 @@ final class Evictor {
       sharedInVersion = lease.configuration().version();
       share = (long) (member.host.settings().evictAtBytes() * LIVE_SHARE / mostChains(lease));
     }
-    return log.newestTotals().footprint() > share && lease.footprints().getAverage() > share;
+    return log.newestTotals().footprint() > share;
   }
 
   /** Of the member that is in most chains, and so reaches the cap first. */

@@ -25,13 +25,13 @@ abstract sealed class Forwarding extends Member permits Head, Middle {
   }
 
   @Override
-  final void onEntry() {
+  void onEntry() {
     successor.poll();
     beginReading(false);
   }
 
   @Override
-  final void onDurable() {
+  final void onProgress() {
     successor.forward();
   }
 
@@ -60,6 +60,11 @@ abstract sealed class Forwarding extends Member permits Head, Middle {
   void onTick() {
     successor.onTick();
     reads.ask(); // a query or its answer may be lost
+  }
+
+  @Override
+  long idleNanos() {
+    return reads.areWaiting() ? 0 : Alarm.NEVER;
   }
 
   @Override

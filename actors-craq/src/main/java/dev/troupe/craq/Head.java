@@ -20,6 +20,17 @@ final class Head extends Forwarding {
   }
 
   @Override
+  void onEntry() {
+    sequencer.onEntry();
+    super.onEntry();
+  }
+
+  @Override
+  long idleNanos() {
+    return Math.min(super.idleNanos(), sequencer.idleNanos());
+  }
+
+  @Override
   void onTick() {
     sequencer.onTick();
     super.onTick();

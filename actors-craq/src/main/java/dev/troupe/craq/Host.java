@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
 /**
  * What the participants on one node share, and all that they know of the outside.
  *
+ * @param outbox lies below the network of all but the manager
  * @param isKnown whether the network can find a node by its name
  * @param manager the node that has the manager, where known
  * @param lease the server's; null while it has none of this life
@@ -25,6 +26,7 @@ record Host(
     String node,
     CraqSettings settings,
     Network network,
+    Outbox outbox,
     NodeClock clock,
     RandomGenerator random,
     Predicate<String> isKnown,
@@ -37,6 +39,7 @@ record Host(
       String node,
       CraqSettings settings,
       Network network,
+      Outbox outbox,
       NodeClock clock,
       RandomGenerator random,
       Predicate<String> isKnown,
@@ -45,6 +48,7 @@ record Host(
         node,
         settings,
         network,
+        outbox,
         clock,
         random,
         isKnown,
@@ -56,7 +60,8 @@ record Host(
 
   /** For one run of the manager, whose network is fenced. */
   Host on(Network other) {
-    return new Host(node, settings, other, clock, random, isKnown, manager, meters, lease, denial);
+    return new Host(
+        node, settings, other, outbox, clock, random, isKnown, manager, meters, lease, denial);
   }
 
   void send(String to, String actor, CraqMessage message) {

@@ -43,8 +43,10 @@ abstract class Journal extends AbstractPersistentActor {
    * Writes that a member has taken in an epoch.
    *
    * @param committed what it knew at that time, so that a replay keeps little in memory
+   * @param truncations of its log; if they have grown, these writes replace others
    */
-  record Appended(int chain, long since, long epoch, long committed, List<Write> writes) {}
+  record Appended(
+      int chain, long since, long epoch, long committed, List<Write> writes, long truncations) {}
 
   /**
    * What a store is. The server sends it to have it stored.
@@ -206,6 +208,7 @@ abstract class Journal extends AbstractPersistentActor {
       bytes += Write.size(next.writes().writes());
     }
     bytesSinceCheckpoint += bytes;
+    host.outbox().onSyncBegun();
     persistAsync(new Written(identity.storage(), chains), written -> onPersisted(batch));
   }
 
@@ -216,9 +219,12 @@ abstract class Journal extends AbstractPersistentActor {
     for (Append append : batch) {
       List<Write> writes = append.writes().writes();
       long last = writes.get(writes.size() - 1).number();
-      newest.put(append.member(), new Member.Durable(append.writes().since(), last));
+      newest.put(
+          append.member(),
+          new Member.Durable(append.writes().since(), append.writes().truncations(), last));
     }
     newest.forEach(ActorRef::tell);
+    host.outbox().onSyncEnded();
     if (!checkpointing && bytesSinceCheckpoint >= host.settings().writeBufferBytes()) {
       checkpointing = true;
       bytesSinceCheckpoint = 0;

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
@@ -78,8 +79,13 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
                 .mapToObj(number -> rules.found(number, 1))
                 .flatMap(Optional::stream)
                 .toList();
-        long cluster = host.random().nextLong(1, Long.MAX_VALUE);
-        return founded.isEmpty() ? List.of() : List.of(new Configuration.Founded(cluster, founded));
+        if (founded.isEmpty()
+            || (founded.get(0).members().size() < host.settings().copies()
+                && nodes.expectsFounders(expectedNodes.getAsInt(), startedAt))) {
+          return List.of();
+        }
+        return List.of(
+            new Configuration.Founded(host.random().nextLong(1, Long.MAX_VALUE), founded));
       }
       return changes(
           configuration,
@@ -93,6 +99,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private final MastersJournal journal;
   private final StashGuard<Input> stash;
   private final Predicate<String> isSuspected;
+  private final IntSupplier expectedNodes;
   private final Map<Integer, Long> changedAt = new HashMap<>();
   private JournalCheck check;
   private Phase phase;
@@ -103,7 +110,8 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
       ActorContext<Input> context,
       TimerScheduler<Input> timers,
       Host host,
-      Predicate<String> isSuspected) {
+      Predicate<String> isSuspected,
+      IntSupplier expectedNodes) {
     super(
         PersistenceId.ofUniqueId(NAME),
         StashGuard.restart(Duration.ofMillis(200), Duration.ofSeconds(2)));
@@ -113,14 +121,21 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
     this.journal = MastersJournal.of(context.getSystem());
     this.stash = new StashGuard<>(context, Input.class);
     this.isSuspected = isSuspected;
+    this.expectedNodes = expectedNodes;
   }
 
-  /** The hint of the cluster's failure detector only keeps a removed node out for longer. */
-  static Behavior<Input> create(Host host, Predicate<String> isSuspected) {
+  /**
+   * @param isSuspected the hint of the cluster's failure detector, which only keeps a removed node
+   *     out for longer
+   * @param expectedNodes how many should ask for leases when the cluster is founded
+   */
+  static Behavior<Input> create(
+      Host host, Predicate<String> isSuspected, IntSupplier expectedNodes) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new Manager(context, timers, host, isSuspected).guarded()));
+                timers ->
+                    new Manager(context, timers, host, isSuspected, expectedNodes).guarded()));
   }
 
   private Behavior<Input> guarded() {
@@ -170,6 +185,24 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
     timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
   }
 
+  private void wake() {
+    if (!timers.isTimerActive(Signal.TICK)) {
+      timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+    }
+  }
+
+  /**
+   * No timer is needed then: each change takes a live member, whose heartbeats show the others'
+   * silence.
+   */
+  private boolean isIdle(Configuration configuration) {
+    return phase instanceof Serving
+        && nodes.areCalm()
+        && !configuration.chains().isEmpty()
+        && configuration.chains().stream()
+            .allMatch(new ChainRules(host.settings(), configuration, nodes)::isSettled);
+  }
+
   private void begin(Configuration configuration) {
     startedAt = host.now();
     check = new JournalCheck();
@@ -206,12 +239,16 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
       return Effect().none();
     }
     nodes.forgetOld();
+    if (isIdle(configuration)) {
+      timers.cancel(Signal.TICK);
+    }
     return persist(phase.decide(configuration), now -> {});
   }
 
   private Effect<Event, Configuration> onHeartbeat(Configuration configuration, Heartbeat beat) {
     Optional<Denied> denied = check.onHeartbeat(configuration, beat);
     if (denied.isPresent()) {
+      wake();
       host.send(beat.node(), Server.NAME, denied.get());
       return Effect().none();
     }
@@ -226,6 +263,9 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
     if (beat.cluster() == 0 && configuration.drained().contains(beat.node())) {
       return persist(
           List.of(configuration.withDrained(beat.node(), false)), now -> {}); // a new node
+    }
+    if (nodes.isNews(beat) || !nodes.areCalm()) {
+      wake();
     }
     nodes.heard(beat);
     Optional<Configuration> news =
@@ -279,6 +319,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
         .persist(events)
         .thenRun(
             (Configuration now) -> {
+              wake();
               events.forEach(this::onPersisted);
               nodes.byName().values().stream()
                   .filter(nodes::isAlive)

@@ -41,7 +41,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   }
 
   /** The journal has the writes of this copy up to a number. */
-  record Durable(long since, long number) implements Input {}
+  record Durable(long since, long truncations, long number) implements Input {}
 
   private record Flushed(Throwable failure) implements Input {}
 
@@ -107,7 +107,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
     Copy own = place.copy();
     replica.reader = null;
     if (own != null && own.since() == chain.founded() && replica.log.since() != own.since()) {
-      replica.log.found(own.since());
+      replica.log.found(own.since(), Durability.SYNCED);
     }
     if (chain.joiner().isEmpty() || !chain.tail().equals(own)) {
       replica.backlog.clear();
@@ -125,6 +125,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
           case WITHOUT_LEASE -> new WithoutLease(place);
           case REMOVED -> new Removed(place);
         };
+    replica.alarm.onWork();
     member.onEntry();
     member.report();
     replica.early.forEach(place.context().getSelf()::tell);
@@ -140,10 +141,15 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
 
   void onEntry() {}
 
-  /** The log's durable number has grown. */
-  void onDurable() {}
+  /** The log has more writes, or more of them are durable or confirmed. */
+  void onProgress() {}
 
   void onTick() {}
+
+  /** How long it needs no tick unless a message comes, in nanoseconds. */
+  long idleNanos() {
+    return 0;
+  }
 
   Sign sign() {
     return Sign.NONE;
@@ -166,6 +172,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   /** For a handler that stays in this state. */
   final <M> org.apache.pekko.japi.function.Function<M, Behavior<Input>> stay(Consumer<M> handler) {
     return message -> {
+      replica.alarm.onWork();
       handler.accept(message);
       return this;
     };
@@ -189,20 +196,26 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   }
 
   private Behavior<Input> durable(Durable durable) {
-    if (durable.since() == log.since()) {
+    if (durable.since() == log.since() && durable.truncations() == log.truncations()) {
+      replica.alarm.onWork();
       log.onDurable(durable.number());
-      onDurable();
-      if (chain.paused()) {
-        report();
-      }
+      advance();
     }
     return this;
+  }
+
+  final void advance() {
+    onProgress();
+    if (chain.paused()) {
+      report();
+    }
   }
 
   private Behavior<Input> tick() {
     Member next = next();
     next.onTick();
     next.report();
+    replica.alarm.onTicked(host.now(), log.last() > log.committed() ? 0 : next.idleNanos());
     return next;
   }
 
@@ -236,11 +249,13 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   /** Leaves the report for the next heartbeat, and asks for one if the manager may wait for it. */
   final void report() {
     Report old = replica.report;
+    // A log with writes that the head may have lost must not pass for equal in a pause.
+    long durable = log.confirmed() == log.last() ? log.durable() : -1;
     Report now =
         new Report(
-            chain.epoch(), state, sign(), log.last(), log.durable(), log.committed(), log.totals());
+            chain.epoch(), state, sign(), log.last(), durable, log.committed(), log.totals());
     replica.report = now;
-    replica.reportedAt = host.now();
+
     if (old.epoch() != now.epoch()
         || old.state() != now.state()
         || old.sign() != now.sign()
@@ -252,7 +267,9 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   /** Takes writes into the log, and hands them to the journal. */
   final void append(List<Write> writes) {
     writes.forEach(log::append);
-    Appended event = new Appended(chain.number(), log.since(), epoch(), log.committed(), writes);
+    Appended event =
+        new Appended(
+            chain.number(), log.since(), epoch(), log.committed(), writes, log.truncations());
     replica.journal.accept(new Journal.Append(event, getContext().getSelf()));
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.craq;
 
 import dev.troupe.craq.CraqMessage.Forward;
+import dev.troupe.craq.CraqMessage.Offer;
 import dev.troupe.craq.CraqMessage.Poll;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
@@ -15,6 +16,7 @@ final class Middle extends Forwarding {
   @Override
   ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
     return super.receives(builder.onMessage(Forward.class, stay(predecessor::onForward)))
+        .onMessage(Offer.class, stay(predecessor::onOffer))
         .onMessage(Poll.class, stay(predecessor::onPoll));
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.craq;
 import dev.troupe.craq.Chain.Copy;
 import dev.troupe.craq.CraqMessage.Heartbeat;
 import dev.troupe.craq.CraqMessage.Report;
+import dev.troupe.craq.CraqMessage.Sign;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,12 @@ final class Nodes {
 
   /** Leases for which the nodes may follow each other when the whole cluster starts. */
   private static final int START_LEASES = 10;
+
+  /** Leases for which new chains wait for all nodes, which is less than a call's usual timeout. */
+  private static final int FOUNDING_LEASES = 5;
+
+  /** Leases for which new chains wait for most nodes. */
+  private static final int MOST_FOUNDING_LEASES = 25;
 
   /** One storage on one node. */
   static final class Node {
@@ -104,6 +111,37 @@ final class Nodes {
     return !someoneRanBefore
         && now - startedAt < START_LEASES * lease
         && nodes.values().stream().anyMatch(node -> node.last == null);
+  }
+
+  /** Whether chains that would lack members should not be founded yet. */
+  boolean expectsFounders(int expected, long startedAt) {
+    long alive = nodes.values().stream().filter(this::isAlive).count();
+    int leases = 2 * alive > expected ? FOUNDING_LEASES : MOST_FOUNDING_LEASES;
+    return alive < expected && now - startedAt < leases * lease;
+  }
+
+  /** Whether time alone changes no decision before the next heartbeats come. */
+  boolean areCalm() {
+    return barred.isEmpty()
+        && nodes.values().stream()
+            .allMatch(node -> isSteady(node) && now - node.leasedAt < lease / 2);
+  }
+
+  /** Whether it differs from the node's last one in anything that may change a settled chain. */
+  boolean isNews(Heartbeat beat) {
+    Heartbeat last = node(beat.node(), beat.storage()).last;
+    if (last == null
+        || last.life() != beat.life()
+        || last.reports().size() != beat.reports().size()) {
+      return true;
+    }
+    for (int chain = 0; chain < beat.reports().size(); chain++) {
+      Report report = beat.reports().get(chain);
+      if (report.sign() != Sign.NONE || report.state() != last.reports().get(chain).state()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   void forgetOld() {

@@ -1,31 +1,51 @@
 package dev.troupe.craq;
 
+import dev.troupe.craq.CraqMessage.Ack;
+import dev.troupe.craq.CraqMessage.Batch;
+import dev.troupe.craq.CraqMessage.Batch.Part;
+import dev.troupe.craq.CraqMessage.Done;
+import dev.troupe.craq.CraqMessage.Forward;
+import dev.troupe.craq.CraqMessage.Offer;
+import dev.troupe.craq.CraqMessage.Poll;
 import dev.troupe.craq.CraqMessage.Reply;
+import dev.troupe.craq.CraqMessage.Request;
 import dev.troupe.craq.CraqMessage.ToMember;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
 import dev.troupe.net.Network;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Holds the small messages of the router and the members until all of them that are ready have run.
- * One sync wakes many members, and their messages to a node then share one envelope of Artery,
- * which costs far more than a message does.
+ * Gathers the small messages of the router and the members into one {@link Batch} for each node,
+ * because an envelope of Artery costs far more than a message does. They wait until all members
+ * that are ready have run. Those of writes also wait for the end of a sync that is under way.
  */
 final class Outbox implements Network {
-  private record Held(Address to, KryoMessage message) {}
+  static final String INBOX = "craq-inbox";
 
   private final Network network;
   private final String self;
   private final Executor members;
   private final Executor artery;
 
+  /** The nodes that have shown that they know batches. */
+  private final Set<String> upgraded = ConcurrentHashMap.newKeySet();
+
   // Guarded by this.
-  private List<Held> held = new ArrayList<>();
+  private Map<String, List<Part>> held = new LinkedHashMap<>();
+  private boolean syncing;
+  private boolean due;
   private boolean flushing;
 
   /**
@@ -38,6 +58,20 @@ final class Outbox implements Network {
     this.self = self;
     this.members = members;
     this.artery = artery;
+  }
+
+  /** Unpacks batches on the members' thread, so that all writes of one share a sync. */
+  Behavior<Batch> inbox() {
+    return Behaviors.setup(
+        context -> {
+          network.register(INBOX, Batch.class, context.getSelf());
+          return Behaviors.receiveMessage(
+              batch -> {
+                onUpgraded(batch.from());
+                sendEach(self, batch.parts());
+                return Behaviors.same();
+              });
+        });
   }
 
   @Override
@@ -56,41 +90,102 @@ final class Outbox implements Network {
     boolean ofChains = message instanceof ToMember || message instanceof Reply;
     if (!ofChains || to.node().equals(self) || Bulk.is(message)) {
       network.send(to, message);
-    } else if (hold(new Held(to, message))) {
+    } else {
+      hold(to, (CraqMessage) message);
+    }
+  }
+
+  private synchronized void hold(Address to, CraqMessage message) {
+    held.computeIfAbsent(to.node(), node -> new ArrayList<>()).add(new Part(to.actor(), message));
+    if (!syncing || !isOfWrite(message)) {
       flushSoon();
     }
   }
 
-  /** True if no flush is under way. There is only one at a time, which keeps the order. */
-  private synchronized boolean hold(Held one) {
-    held.add(one);
-    boolean first = !flushing;
-    flushing = true;
-    return first;
+  private static boolean isOfWrite(CraqMessage message) {
+    return message instanceof Reply reply
+        ? reply.answer() instanceof Done done && done.result() != null
+        : message instanceof Request
+            || message instanceof Offer
+            || message instanceof Forward
+            || message instanceof Poll
+            || message instanceof Ack;
   }
 
+  void onUpgraded(String node) {
+    upgraded.add(node);
+  }
+
+  /** A node may have gone, or have come back with another release. */
+  void forgetPeers() {
+    upgraded.clear();
+  }
+
+  synchronized void onSyncBegun() {
+    syncing = true;
+  }
+
+  /** The flush comes behind the members that this sync wakes, even if the next one has begun. */
+  synchronized void onSyncEnded() {
+    syncing = false;
+    flushSoon();
+  }
+
+  /** Limits the wait behind a slow disk. */
+  synchronized void onTick() {
+    if (!held.isEmpty()) {
+      flushSoon();
+    }
+  }
+
+  /** There is only one flush at a time, which keeps the order. */
   private void flushSoon() {
-    members.execute(() -> artery.execute(this::flush));
+    due = true;
+    if (!flushing) {
+      flushing = true;
+      members.execute(() -> artery.execute(this::flush));
+    }
   }
 
   private void flush() {
     try {
-      take().forEach(one -> network.send(one.to(), one.message()));
+      take().forEach(this::transmit);
     } finally {
-      if (hasMore()) {
-        flushSoon();
-      }
+      onFlushed();
     }
   }
 
-  private synchronized List<Held> take() {
-    List<Held> all = held;
-    held = new ArrayList<>();
+  private synchronized Map<String, List<Part>> take() {
+    Map<String, List<Part>> all = held;
+    held = new LinkedHashMap<>();
+    due = false;
     return all;
   }
 
-  private synchronized boolean hasMore() {
-    flushing = !held.isEmpty();
-    return flushing;
+  private synchronized void onFlushed() {
+    flushing = false;
+    if (due) {
+      flushSoon();
+    }
+  }
+
+  private void transmit(String node, List<Part> all) {
+    if (all.size() == 1 || !upgraded.contains(node)) {
+      sendEach(node, all);
+      return;
+    }
+    for (Iterator<Part> rest = all.iterator(); rest.hasNext(); ) {
+      List<Part> parts = new ArrayList<>();
+      for (long bytes = 0; bytes < CraqMessage.BULK_BYTES && rest.hasNext(); ) {
+        Part part = rest.next();
+        parts.add(part);
+        bytes += part.message().size();
+      }
+      network.send(new Address(node, "", 0, INBOX), new Batch(self, parts));
+    }
+  }
+
+  private void sendEach(String node, List<Part> parts) {
+    parts.forEach(part -> network.send(new Address(node, "", 0, part.actor()), part.message()));
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.craq;
 
 import dev.troupe.craq.CraqMessage.Ack;
 import dev.troupe.craq.CraqMessage.Forward;
+import dev.troupe.craq.CraqMessage.Offer;
 import dev.troupe.craq.CraqMessage.Poll;
 import java.util.List;
 import java.util.TreeMap;
@@ -23,22 +24,58 @@ final class Predecessor {
     this.node = member.neighbour(-1);
   }
 
+  /** An offer only ever extends the log, so a late one of a head that has crashed does no harm. */
+  void onOffer(Offer offer) {
+    Write first = offer.writes().get(0);
+    if (first.number() == log.last() + 1 && first.term() == log.termAt(log.last())) {
+      member.append(offer.writes());
+      member.advance();
+    }
+  }
+
   void onForward(Forward forward) {
     ahead.put(forward.writes().get(0).number(), forward.writes());
-    while (!ahead.isEmpty() && ahead.firstKey() <= log.last() + 1) {
-      List<Write> batch = ahead.pollFirstEntry().getValue();
-      long known = log.last() + 1 - batch.get(0).number();
-      if (known < batch.size()) {
-        member.append(known == 0 ? batch : List.copyOf(batch.subList((int) known, batch.size())));
-      }
-    }
+    takeAhead();
     if (ahead.size() > MOST_AHEAD) {
       ahead.pollLastEntry();
     }
   }
 
   void onPoll(Poll poll) {
-    send(log.last() < poll.sent() ? poll.serial() : 0);
+    log.confirm(poll.committed());
+    if (poll.term() == 0 || holds(poll.sent(), poll.term())) {
+      log.confirm(poll.sent());
+    }
+    takeAhead();
+    boolean lacks = log.confirmed() < poll.sent();
+    if (lacks || !poll.quiet()) {
+      send(lacks ? poll.serial() : 0);
+    }
+  }
+
+  private void takeAhead() {
+    while (!ahead.isEmpty() && ahead.firstKey() <= log.confirmed() + 1) {
+      take(ahead.pollFirstEntry().getValue());
+    }
+    member.advance();
+  }
+
+  private void take(List<Write> batch) {
+    List<Write> fresh =
+        batch.stream().dropWhile(write -> holds(write.number(), write.term())).toList();
+    if (!fresh.isEmpty()) {
+      if (fresh.get(0).number() <= log.last()) {
+        log.truncate(fresh.get(0).number());
+      }
+      member.append(fresh);
+    }
+    log.confirm(batch.get(batch.size() - 1).number());
+  }
+
+  /** No offer passes a node that drops terms, so behind such a node the number is enough. */
+  private boolean holds(long number, long term) {
+    return number <= log.confirmed()
+        || (number <= log.last() && (term == 0 || term == log.termAt(number)));
   }
 
   void acknowledge() {
@@ -46,6 +83,14 @@ final class Predecessor {
   }
 
   private void send(long lacking) {
-    member.send(node, new Ack(member.epoch(), log.last(), log.durable(), log.committed(), lacking));
+    member.send(
+        node,
+        new Ack(
+            member.epoch(),
+            log.confirmed(),
+            log.stable(),
+            log.committed(),
+            lacking,
+            /* upgraded= */ true));
   }
 }

@@ -25,6 +25,11 @@ final class Removed extends Member {
     }
   }
 
+  @Override
+  long idleNanos() {
+    return dropped ? Alarm.NEVER : 0;
+  }
+
   /** A full node cannot join, so it needs the room more than the items. */
   private boolean mayReturn() {
     Lease lease = host.lease().get();

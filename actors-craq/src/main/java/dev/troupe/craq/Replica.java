@@ -25,11 +25,15 @@ final class Replica {
   final ActorRef<Server.Input> server;
   final Backlog backlog = new Backlog();
   final Successor.Stall stall = new Successor.Stall();
+  final Alarm alarm = new Alarm();
 
   /** Messages from those that have learnt of an epoch sooner. */
   final List<ToMember> early = new ArrayList<>();
 
   long earlyBytes;
+
+  /** The last one that it has drawn as a head in this life, or -1. */
+  long term = -1;
 
   /** Those that are under way for the items of a former copy. */
   int flushes;
@@ -38,7 +42,6 @@ final class Replica {
   volatile Reader reader;
 
   volatile Report report = Report.NONE;
-  volatile long reportedAt;
 
   Replica(
       int chain,
@@ -54,7 +57,6 @@ final class Replica {
     this.log = log;
     this.journal = journal;
     this.server = server;
-    this.reportedAt = host.now();
   }
 
   static String name(int chain) {

@@ -58,6 +58,19 @@ final class Route {
     }
   }
 
+  /**
+   * Members without a lease have dropped them, and the next repeat may be late and go to a dead
+   * one.
+   */
+  void restartReads() {
+    for (Call call : sent.values()) {
+      if (call.what instanceof Call.Get) {
+        call.attempts = 0;
+        repeat(call);
+      }
+    }
+  }
+
   void onReply(Reply reply) {
     Call call = sent.remove(reply.number());
     if (call == null) {
@@ -76,8 +89,12 @@ final class Route {
     fillWindow();
   }
 
+  boolean isIdle() {
+    return sent.isEmpty();
+  }
+
   void onTick(long now) {
-    if (sent.isEmpty()) {
+    if (isIdle()) {
       return;
     }
     end(call -> now - call.deadline >= 0, "has not answered in time");

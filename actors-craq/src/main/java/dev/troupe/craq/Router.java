@@ -15,6 +15,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Each node's actor that takes its client's calls to the right members. It keeps nothing on disk.
@@ -31,6 +32,8 @@ final class Router {
 
   enum Signal implements Input {
     SUBMITTED,
+    /** The node has a lease again. */
+    LEASED,
     TICK
   }
 
@@ -39,12 +42,14 @@ final class Router {
   private final Host host;
   private final Calls calls;
   private final ActorRef<Input> self;
+  private final TimerScheduler<Input> timers;
   private final long session;
   private final Route toManager;
   private final List<Route> routes = new ArrayList<>();
   private final ArrayDeque<Call> unrouted = new ArrayDeque<>();
 
-  private Router(Host host, Calls calls, ActorRef<Input> self) {
+  private Router(Host host, Calls calls, ActorRef<Input> self, TimerScheduler<Input> timers) {
+    this.timers = timers;
     this.host = host;
     this.calls = calls;
     this.self = self;
@@ -55,11 +60,10 @@ final class Router {
 
   static Behavior<Input> create(Host host, Calls calls) {
     return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
-          return Behaviors.setup(
-              context -> new Router(host, calls, context.getSelf()).waitingForConfiguration());
-        });
+        timers ->
+            Behaviors.setup(
+                context ->
+                    new Router(host, calls, context.getSelf(), timers).waitingForConfiguration()));
   }
 
   private Behavior<Input> waitingForConfiguration() {
@@ -74,6 +78,7 @@ final class Router {
     return Behaviors.receive(Input.class)
         .onMessage(Reply.class, this::onReply)
         .onMessageEquals(Signal.SUBMITTED, () -> onSubmitted(next))
+        .onMessageEquals(Signal.LEASED, this::onLeased)
         .onMessageEquals(Signal.TICK, this::onTick)
         .onSignal(PostStop.class, signal -> onStop());
   }
@@ -96,6 +101,9 @@ final class Router {
   }
 
   private Behavior<Input> onSubmitted(Consumer<Call> next) {
+    if (!timers.isTimerActive(Signal.TICK)) {
+      timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+    }
     long deadline = host.now() + host.settings().callTimeout().toNanos();
     calls.take(
         CALLS_AT_ONCE,
@@ -156,12 +164,21 @@ final class Router {
     return Behaviors.same();
   }
 
+  private Behavior<Input> onLeased() {
+    routes.forEach(Route::restartReads);
+    return Behaviors.same();
+  }
+
   private Behavior<Input> onTick() {
     long now = host.now();
     toManager.onTick(now);
     routes.forEach(route -> route.onTick(now));
     while (!unrouted.isEmpty() && now - unrouted.peek().deadline >= 0) {
       calls.giveUp(unrouted.remove(), "this node has not heard of any chains from the manager");
+    }
+    host.outbox().onTick();
+    if (unrouted.isEmpty() && toManager.isIdle() && routes.stream().allMatch(Route::isIdle)) {
+      timers.cancel(Signal.TICK);
     }
     return Behaviors.same();
   }

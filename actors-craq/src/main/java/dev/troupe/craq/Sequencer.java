@@ -31,6 +31,26 @@ final class Sequencer {
     this.sweepAt = host.now() + host.random().nextLong(host.settings().sweepEvery().toNanos());
   }
 
+  /**
+   * Begins a term with an empty write, unless the log ends in this head's own. That write replaces
+   * whatever a successor holds and this member has lost or never got.
+   */
+  void onEntry() {
+    log.confirm(log.last());
+    if (!member.chain.paused() && log.termAt(log.last()) != member.replica.term) {
+      member.replica.term = host.random().nextLong(1, Long.MAX_VALUE);
+      append(
+          new Write(
+              log.last() + 1,
+              null,
+              Result.of(Result.Status.DONE),
+              null,
+              null,
+              false,
+              log.newestTotals()));
+    }
+  }
+
   /** The router repeats a request that is dropped here. */
   void onRequest(Request request) {
     Caller caller = request.caller();
@@ -73,7 +93,13 @@ final class Sequencer {
       host.meters().expired.increment();
     }
     HeadRules rules = new HeadRules(number, caller, log.newestTotals(), now, isFull());
-    member.append(List.of(rules.decide(command, old)));
+    append(rules.decide(command, old));
+  }
+
+  private void append(Write write) {
+    member.append(List.of(write.inTerm(member.replica.term)));
+    log.confirm(log.last());
+    member.advance();
   }
 
   private void evict(long most, long now) {
@@ -107,6 +133,13 @@ final class Sequencer {
         sweep(now);
       }
     }
+  }
+
+  long idleNanos() {
+    if (log.totals().clearAtMillis() != 0 || evictor.exceedsShare()) {
+      return 0;
+    }
+    return log.totals().items() == 0 ? Alarm.NEVER : sweepAt - host.now();
   }
 
   /** Frees the room of expired items that nobody reads, and hurries while it finds many. */

@@ -57,6 +57,7 @@ final class Server extends AbstractBehavior<Server.Input> {
 
   private record Flushed(long life, Throwable failure) implements Input {}
 
+  private final TimerScheduler<Input> timers;
   private final Host host;
   private final ActorRef<Router.Input> router;
   private final org.apache.pekko.actor.ActorRef journal;
@@ -77,11 +78,13 @@ final class Server extends AbstractBehavior<Server.Input> {
 
   private Server(
       ActorContext<Input> context,
+      TimerScheduler<Input> timers,
       Host host,
       ActorRef<Router.Input> router,
       org.apache.pekko.actor.ActorRef journal,
       Recovered disk) {
     super(context);
+    this.timers = timers;
     this.host = host;
     this.router = router;
     this.journal = journal;
@@ -111,14 +114,16 @@ final class Server extends AbstractBehavior<Server.Input> {
       Supplier<Store> open,
       ActorRef<Router.Input> router) {
     host.meters().pendingBytes.set(0);
+    host.outbox().onSyncEnded(); // that of an earlier life
+
     var journal = Adapter.actorOf(context, Journal.props(host, open, context.getSelf()), "journal");
     Adapter.watch(context, journal);
     return Behaviors.receive(Input.class)
         .onMessage(
             Recovered.class,
             disk -> {
-              timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
-              return new Server(context, host, router, journal, disk);
+              timers.startSingleTimer(Signal.TICK, host.settings().tick());
+              return new Server(context, timers, host, router, journal, disk);
             })
         .onAnyMessage(ofEarlierLife -> Behaviors.same())
         .build();
@@ -141,9 +146,31 @@ final class Server extends AbstractBehavior<Server.Input> {
         .build();
   }
 
+  /** Every second tick is a heartbeat. The one between is left out while no member has work. */
   private Behavior<Input> onTick() {
-    tellMembers(Member.Signal.TICK);
-    return ++ticks % 2 == 0 || !isLeased() ? heartbeat(false) : this;
+    host.outbox().onTick();
+    boolean busy = tickMembers() || !isLeased();
+    boolean beats = ticks % 2 == 0;
+    int step = beats && !busy ? 2 : 1;
+    ticks += step;
+    timers.startSingleTimer(Signal.TICK, host.settings().tick().multipliedBy(step));
+    return beats || !isLeased() ? heartbeat(false) : this;
+  }
+
+  /** True if any has work. Idle members take turns at a tick, which shows a blocked thread. */
+  private boolean tickMembers() {
+    long now = host.now();
+    boolean leased = isLeased();
+    boolean busy = false;
+    for (int chain = 0; chain < members.size(); chain++) {
+      Alarm alarm = lease.replicas().get(chain).alarm;
+      boolean due = !leased || alarm.isDue(now);
+      busy |= due;
+      if ((due || chain == ticks / 2 % members.size()) && alarm.ring(now)) {
+        members.get(chain).tell(Member.Signal.TICK);
+      }
+    }
+    return busy;
   }
 
   private Behavior<Input> onNews() {
@@ -161,7 +188,8 @@ final class Server extends AbstractBehavior<Server.Input> {
   /** Such a node lets its lease end, because no member would tell the manager of a stuck head. */
   private boolean hasStuckMember() {
     long oldest = host.now() - host.settings().maxStall().toNanos();
-    return lease != null && lease.replicas().stream().anyMatch(one -> one.reportedAt - oldest < 0);
+    return lease != null
+        && lease.replicas().stream().anyMatch(one -> one.alarm.hasRungSince(oldest));
   }
 
   /** A cache goes on at its cap while a compaction will bring it below. */
@@ -211,6 +239,7 @@ final class Server extends AbstractBehavior<Server.Input> {
           grant.full());
       if (regained && isLeased()) {
         tellMembers(Member.Signal.LOOK);
+        router.tell(Router.Signal.LEASED);
         heartbeat(false);
       }
     }
@@ -250,6 +279,7 @@ final class Server extends AbstractBehavior<Server.Input> {
       tellJournal(identity); // a wait for the disk here would hold up the heartbeats
     }
     if (newer.isPresent()) {
+      host.outbox().forgetPeers();
       tellMembers(Member.Signal.LOOK);
       router.tell(new Router.Configure(configuration.chains()));
     }
@@ -266,10 +296,7 @@ final class Server extends AbstractBehavior<Server.Input> {
   private List<Replica> replicas(Configuration configuration) {
     KryoCodec codec = KryoCodec.of(getContext().getSystem());
     Store store = disk.store();
-    if (identity.cluster() == 0) {
-      identity = identityIn(configuration);
-      store.write(List.of(new Row(Rows.IDENTITY, codec.toBytes(identity))), Durability.SYNCED);
-    }
+
     List<Replica> all = new ArrayList<>();
     for (int chain = 0; chain < configuration.chains().size(); chain++) {
       ChainLog log =
@@ -280,7 +307,21 @@ final class Server extends AbstractBehavior<Server.Input> {
           new Replica(
               chain, host, identity.storage(), log, this::tellJournal, getContext().getSelf()));
     }
+    if (identity.cluster() == 0) {
+      all.forEach(replica -> found(replica, configuration.chains().get(replica.chain)));
+      identity = identityIn(configuration);
+      store.write(List.of(new Row(Rows.IDENTITY, codec.toBytes(identity))), Durability.SYNCED);
+    }
     return List.copyOf(all);
+  }
+
+  /**
+   * A new store's chains share the sync of its identity, or the first call would wait for one each.
+   */
+  private void found(Replica replica, Chain chain) {
+    if (chain.members().contains(new Chain.Copy(host.node(), replica.storage, chain.founded()))) {
+      replica.log.found(chain.founded(), Durability.LOGGED);
+    }
   }
 
   private void spawn(Replica replica) {

@@ -2,11 +2,16 @@ package dev.troupe.craq;
 
 import dev.troupe.craq.CraqMessage.Ack;
 import dev.troupe.craq.CraqMessage.Forward;
+import dev.troupe.craq.CraqMessage.Offer;
 import dev.troupe.craq.CraqMessage.Poll;
 import dev.troupe.craq.CraqMessage.Sign;
 import java.util.List;
 
-/** A member's way to the next one: it forwards what is durable, and sends lost writes again. */
+/**
+ * A member's way to the next one. It offers writes at once, so that both sync side by side, and
+ * confirms them when they are stable. It forwards the stable writes that were not offered or got
+ * lost.
+ */
 final class Successor {
   /**
    * How long a node has made no progress. It outlives an epoch, so a pause hides no stall. It
@@ -25,7 +30,9 @@ final class Successor {
   private final ChainLog log;
   private final Stall stall;
   private final String node;
+  private boolean takesOffers;
   private long sent;
+  private long offered;
   private long sentAsBulk;
   private long itsDurable;
   private long polls;
@@ -38,7 +45,7 @@ final class Successor {
     this.log = member.log;
     this.stall = member.replica.stall;
     this.node = member.neighbour(1);
-    this.sent = log.durable();
+    this.sent = log.stable();
     if (!node.equals(stall.node)) {
       stall.node = node;
       progress();
@@ -46,14 +53,43 @@ final class Successor {
   }
 
   void forward() {
-    while (sent < log.durable()) {
-      List<Write> batch = Write.batch(log.durableAfter(sent), member.host.settings().batchBytes());
-      sent = batch.get(batch.size() - 1).number();
+    sent = Math.max(sent, log.committed());
+    if (Math.min(offered, log.stable()) > sent) {
+      sent = Math.min(offered, log.stable());
+      poll(/* quiet= */ true);
+    }
+    while (sent < log.stable()) {
+      List<Write> batch =
+          Write.batch(log.between(sent, log.stable()), member.host.settings().batchBytes());
+      sent += batch.size();
       if (Write.size(batch) > CraqMessage.BULK_BYTES) {
         sentAsBulk = sent;
       }
       member.send(node, new Forward(member.epoch(), batch, isBulk()));
     }
+    offered = Math.max(offered, sent);
+    if (mayOffer()) {
+      offer();
+    }
+  }
+
+  /** Bulk is not offered, because it could overtake a small offer, and would then travel twice. */
+  private void offer() {
+    List<Write> batch = Write.batch(log.between(offered, log.last()), CraqMessage.BULK_BYTES);
+    if (!isBulk() && Write.size(batch) < CraqMessage.BULK_BYTES) {
+      offered = log.last();
+      member.send(node, new Offer(member.epoch(), batch));
+    }
+  }
+
+  /**
+   * A term's first write is never offered, because the successor could not tell what it follows.
+   */
+  private boolean mayOffer() {
+    return takesOffers
+        && offered < log.last()
+        && log.termAt(offered) != 0
+        && log.termAt(offered) == log.termAt(log.last());
   }
 
   /** What follows bulk takes its path, so that it does not overtake. */
@@ -63,10 +99,22 @@ final class Successor {
 
   /** A new successor answers with what it lacks, which mends the loss of a middle (CR §3.1). */
   void poll() {
-    member.send(node, new Poll(member.epoch(), ++polls, sent, isBulk()));
+    poll(/* quiet= */ false);
+  }
+
+  private void poll(boolean quiet) {
+    sent = Math.max(sent, log.committed());
+    member.send(
+        node,
+        new Poll(
+            member.epoch(), ++polls, sent, isBulk(), log.termAt(sent), log.committed(), quiet));
   }
 
   void onAck(Ack ack) {
+    takesOffers = ack.upgraded() && !member.chain.paused();
+    if (ack.upgraded()) {
+      member.host.outbox().onUpgraded(node);
+    }
     if (ack.durable() > itsDurable || ack.durable() >= sent) {
       itsDurable = ack.durable();
       progress();
@@ -76,6 +124,7 @@ final class Successor {
       long from = Math.min(sent, Math.max(ack.last(), log.committed()));
       member.host.meters().resent.add(sent - from);
       sent = from;
+      offered = from;
       forward();
     }
   }
@@ -84,7 +133,8 @@ final class Successor {
     stall.ticks++;
     if (log.committed() >= sent) {
       progress();
-    } else if (log.committed() == committedAtTick && log.committed() < sentAtTick) {
+    }
+    if (log.isInDoubt() || (log.committed() == committedAtTick && log.committed() < sentAtTick)) {
       poll();
     }
     committedAtTick = log.committed();

@@ -1,6 +1,7 @@
 package dev.troupe.craq;
 
 import dev.troupe.craq.CraqMessage.Caller;
+import dev.troupe.kryo.Growing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -16,9 +17,19 @@ import java.util.List;
  * @param item null if the key is deleted
  * @param clears whether all keys are deleted
  * @param totals of the chain after this write
+ * @param term drawn by the head, which uses no number twice in one term. Two logs that agree in a
+ *     write's term are equal up to that write. 0 if it has passed a node that makes no offers.
  */
+@Growing
 record Write(
-    long number, Caller caller, Result result, Key key, Item item, boolean clears, Totals totals) {
+    long number,
+    Caller caller,
+    Result result,
+    Key key,
+    Item item,
+    boolean clears,
+    Totals totals,
+    long term) {
 
   /** About what a write or a call costs on the heap beside its bytes. */
   static final int OVERHEAD = 256;
@@ -51,6 +62,21 @@ record Write(
     boolean isClearDue(long nowMillis) {
       return clearAtMillis != 0 && clearAtMillis <= nowMillis;
     }
+  }
+
+  Write(
+      long number,
+      Caller caller,
+      Result result,
+      Key key,
+      Item item,
+      boolean clears,
+      Totals totals) {
+    this(number, caller, result, key, item, clears, totals, 0);
+  }
+
+  Write inTerm(long ofHead) {
+    return new Write(number, caller, result, key, item, clears, totals, ofHead);
   }
 
   int size() {

@@ -2,6 +2,8 @@ package dev.troupe.craq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.craq.CraqMessage.AskVersion;
+import dev.troupe.craq.CraqMessage.Batch;
 import dev.troupe.craq.CraqMessage.Poll;
 import dev.troupe.craq.CraqMessage.Reconfigured;
 import dev.troupe.kryo.KryoMessage;
@@ -11,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +42,7 @@ class OutboxTest {
   }
 
   private static Poll poll(int serial) {
-    return new Poll(1, serial, 0, /* carriesData= */ false);
+    return new Poll(1, serial, 0, /* carriesData= */ false, 0, 0, false);
   }
 
   @Test
@@ -66,9 +69,33 @@ class OutboxTest {
   }
 
   @Test
+  void anUpgradedNodeGetsBatchesOfABoundedSize() {
+    outbox.onUpgraded("n2");
+    IntStream.range(0, 300).forEach(serial -> outbox.send(THERE, poll(serial)));
+    tasks.remove().run();
+
+    assertThat(sent).map(batch -> ((Batch) batch).parts().size()).containsExactly(256, 44);
+  }
+
+  @Test
+  void writesWaitForTheEndOfASyncOrForATickAndReadsDoNot() {
+    Runnable read = () -> outbox.send(THERE, new AskVersion(1, "n1", 1));
+    for (Runnable release : List.<Runnable>of(outbox::onSyncEnded, outbox::onTick, read)) {
+      sent.clear();
+      outbox.onSyncBegun();
+      outbox.send(THERE, poll(1));
+      assertThat(tasks).isEmpty();
+
+      release.run();
+      tasks.remove().run();
+      assertThat(sent).startsWith(poll(1));
+    }
+  }
+
+  @Test
   void leasesBulkAndLocalMessagesDoNotWait() {
     outbox.send(THERE, new Reconfigured(Configuration.NONE));
-    outbox.send(THERE, new Poll(1, 1, 0, /* carriesData= */ true));
+    outbox.send(THERE, new Poll(1, 1, 0, /* carriesData= */ true, 0, 0, false));
     outbox.send(new Address("n1", "", 0, "craq-0"), poll(2));
 
     assertThat(sent).hasSize(3);

@@ -18,7 +18,7 @@ class ReplicaTest implements NodeClock {
 
   private final CraqSettings settings = CraqSettings.of(ConfigFactory.defaultReference());
   private final Host host =
-      new Host("n1", settings, null, this, null, any -> true, Optional::empty);
+      new Host("n1", settings, null, null, this, null, any -> true, Optional::empty);
   private long now;
 
   @Test

@@ -3,8 +3,11 @@ package dev.troupe.craq;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.craq.Chain.Copy;
+import dev.troupe.craq.CraqMessage.Ack;
+import dev.troupe.craq.CraqMessage.Batch;
 import dev.troupe.craq.CraqMessage.Fetch;
 import dev.troupe.craq.CraqMessage.Grant;
+import dev.troupe.craq.CraqMessage.Offer;
 import dev.troupe.craq.CraqMessage.Reconfigured;
 import dev.troupe.craq.CraqStatus.NodeStatus;
 import dev.troupe.kryo.KryoMessage;
@@ -20,9 +23,11 @@ import dev.troupe.testkit.sim.SimSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -57,6 +62,9 @@ final class CraqWorld implements AutoCloseable {
 
   final Sim sim;
   final List<String> servers = new ArrayList<>();
+
+  /** The nodes whose links are {@link OlderLinks}. */
+  final Set<String> older = new HashSet<>();
 
   /** Sees each message; one for which it says false is lost. */
   Predicate<Sent> carries = sent -> true;
@@ -113,20 +121,27 @@ final class CraqWorld implements AutoCloseable {
     Config config = root.getSystem().settings().config();
     Config own = ConfigFactory.parseMap(Map.of("troupe.craq.hold-chains", !name.equals(MANAGER)));
     SimulatedNetwork network = new SimulatedNetwork(node);
+    Outbox outbox =
+        new Outbox(
+            new WatchedNetwork(network, (to, message) -> onWire(name, to, message)),
+            name,
+            root.getExecutionContext(),
+            Runnable::run);
     Host host =
         new Host(
             name,
             CraqSettings.of(own.withFallback(config)),
             new WatchedNetwork(
                 new FilteredNetwork(network, leftToCarry -> false),
-                (to, message) -> carry(network, to, message)),
+                (to, message) -> carry(network, outbox, to, message)),
+            outbox,
             network,
             node.random(),
             any -> true,
             () -> Optional.of(MANAGER));
     meters.add(host.meters());
     if (name.equals(MANAGER)) {
-      root.spawn(Manager.create(host, any -> false), Manager.NAME);
+      root.spawn(Manager.create(host, any -> false, () -> servers.size() + 1), Manager.NAME);
     }
     Supplier<Store> store = () -> stores.get(name).open(node, () -> onServerFailed(name));
     clients.put(name, CraqClient.start(host, store, root::spawn));
@@ -252,7 +267,42 @@ final class CraqWorld implements AutoCloseable {
     sim.close();
   }
 
-  private void carry(SimulatedNetwork network, Address to, KryoMessage message) {
+  private boolean isOlder(String from, Address to) {
+    return older.contains(from) || older.contains(to.node());
+  }
+
+  private void onWire(String from, Address to, KryoMessage message) {
+    if (message instanceof Batch || message instanceof Offer) {
+      count(message instanceof Batch ? "batches" : "single offers");
+      require(!isOlder(from, to), "an older node gets only messages that it knows", to);
+    }
+  }
+
+  private void requireOnAllDisks(String actor, Ack ack) {
+    for (Chain chain : configuration.chains()) {
+      if (chain.epoch() == ack.epoch() && Replica.name(chain.number()).equals(actor)) {
+        chain
+            .members()
+            .forEach(
+                member ->
+                    require(
+                        !lacks(member, chain, ack.committed()),
+                        "a committed write is on each member's disk",
+                        member));
+      }
+    }
+  }
+
+  private boolean lacks(Copy member, Chain chain, long number) {
+    Lease lease = clients.get(member.node()).host().lease().get();
+    if (lease == null || lease.replicas().isEmpty()) {
+      return false;
+    }
+    ChainLog log = lease.replicas().get(chain.number()).log;
+    return log.since() == member.since() && log.durable() < number;
+  }
+
+  private void carry(SimulatedNetwork network, Outbox outbox, Address to, KryoMessage message) {
     if (message instanceof Grant grant) {
       grant.configuration().ifPresent(this::see);
     } else if (message instanceof Reconfigured told) {
@@ -261,14 +311,18 @@ final class CraqWorld implements AutoCloseable {
         && fetch.committed() < 0
         && !fetch.known().orElseThrow().entries().isEmpty()) {
       count("copies begun on old items");
+    } else if (message instanceof Ack ack) {
+      requireOnAllDisks(to.actor(), ack);
     }
-    Sent sent = new Sent(network.world().nodeName(), to.node(), (CraqMessage) message);
+    String from = network.world().nodeName();
+    CraqMessage whole = (CraqMessage) message;
+    Sent sent = new Sent(from, to.node(), isOlder(from, to) ? OlderLinks.strip(whole) : whole);
     if (carries.test(sent)) {
       Duration wait = waits.apply(sent);
       if (wait.isZero()) {
-        network.send(to, message);
+        outbox.send(to, sent.message());
       } else {
-        sim.schedule(wait, () -> network.send(to, message));
+        sim.schedule(wait, () -> network.send(to, sent.message()));
       }
     }
   }

@@ -29,6 +29,8 @@ class CraqSimulationTest {
                 "middles removed",
                 "tails removed",
                 "joins",
+                "batches",
+                "single offers",
                 "copies begun on old items"))
         .allMatch(part -> all.of(part) > 0);
     assertThat(List.of("dirty reads", "repeated calls", "writes sent again", "expired items"))

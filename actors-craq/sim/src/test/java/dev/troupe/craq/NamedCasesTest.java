@@ -7,7 +7,7 @@ import dev.troupe.craq.Chain.Copy;
 import dev.troupe.craq.CraqException.Reason;
 import dev.troupe.craq.CraqMessage.Ack;
 import dev.troupe.craq.CraqMessage.Fetched;
-import dev.troupe.craq.CraqMessage.Forward;
+import dev.troupe.craq.CraqMessage.Poll;
 import dev.troupe.craq.CraqMessage.Reply;
 import dev.troupe.craq.CraqMessage.ToMember;
 import dev.troupe.craq.Result.Status;
@@ -114,7 +114,7 @@ class NamedCasesTest extends OneChain {
     Set<String> answering = new TreeSet<>();
     world.carries =
         sent -> {
-          if (sent.message() instanceof Forward && sent.from().equals(second)) {
+          if (carriesWrites(sent) && sent.from().equals(second)) {
             answering.add(sent.to());
           }
           return true;
@@ -173,6 +173,7 @@ class NamedCasesTest extends OneChain {
         one ->
             !(one.message() instanceof ToMember || one.message() instanceof Reply)
                 || one.message() instanceof Ack
+                || one.message() instanceof Poll
                 || sent.add(one.from() + " " + one.message().getClass().getSimpleName());
 
     set(CLIENT, KEY, "1");
@@ -184,14 +185,14 @@ class NamedCasesTest extends OneChain {
 
     assertThat(sent)
         .containsExactly(
-            "m Request", member(0) + " Forward", member(1) + " Forward", member(2) + " Reply");
+            "m Request", member(0) + " Offer", member(1) + " Offer", member(2) + " Reply");
   }
 
   @Test
   void aDirtyKeyIsReadAtTheTailsVersionAndARefusalWaitsForItsReason() {
     start("");
     Key key = Key.of("new");
-    world.carries = sent -> !(sent.message() instanceof Forward && sent.to().equals(member(2)));
+    world.carries = sent -> !(carriesWrites(sent) && sent.to().equals(member(2)));
     CompletableFuture<Result> first = world.on(CLIENT, craq -> craq.set(key, bytes("1")));
     sim.runFor(Duration.ofMillis(10));
     CompletableFuture<Result> second =

@@ -3,6 +3,8 @@ package dev.troupe.craq;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.craq.CraqMessage.Forward;
+import dev.troupe.craq.CraqMessage.Offer;
 import dev.troupe.testkit.sim.Sim;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ abstract class OneChain {
   Sim sim;
   final List<Long> counted = new ArrayList<>();
   int begun;
+  List<String> older = List.of();
 
   void start(String settings) {
     start(1, settings);
@@ -30,6 +33,7 @@ abstract class OneChain {
     String own = "troupe.craq { chains = 1, call-timeout = 20s, replace-after = 30s }\n";
     world = new CraqWorld(seed, "", 3, CraqWorld.SMALL + own + settings);
     sim = world.sim;
+    world.older.addAll(older);
     world.awaitSettled();
     set(CLIENT, KEY, "0");
   }
@@ -37,6 +41,10 @@ abstract class OneChain {
   @AfterEach
   void close() {
     world.close();
+  }
+
+  static boolean carriesWrites(CraqWorld.Sent sent) {
+    return sent.message() instanceof Forward || sent.message() instanceof Offer;
   }
 
   String member(int place) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.craq.CraqMessage.Ack;
 import dev.troupe.craq.CraqMessage.AskVersion;
 import dev.troupe.craq.CraqMessage.Fetched;
-import dev.troupe.craq.CraqMessage.Forward;
+import dev.troupe.craq.CraqMessage.Poll;
 import dev.troupe.craq.CraqMessage.Reply;
 import dev.troupe.craq.CraqMessage.ToMember;
 import dev.troupe.craq.CraqMessage.ToServer;
@@ -170,7 +170,9 @@ class RareCasesTest extends OneChain {
     world.waits =
         sent ->
             Duration.ofMillis(
-                sent.message() instanceof Version ? 50 : sent.message() instanceof Forward ? 8 : 0);
+                sent.message() instanceof Version
+                    ? 50
+                    : carriesWrites(sent) || sent.message() instanceof Poll ? 8 : 0);
     CompletableFuture<Result> write = world.on(CLIENT, craq -> craq.set(KEY, bytes("1")));
     sim.runFor(Duration.ofMillis(8));
     CompletableFuture<Optional<Item>> early = world.on(member(0), craq -> craq.get(KEY));
@@ -185,10 +187,11 @@ class RareCasesTest extends OneChain {
   }
 
   @Test
-  void theWritesOfOneSyncAreForwardedTogether() {
+  void theWritesOfOneSyncAreForwardedTogetherToAnOlderNode() {
+    older = List.of("n1", "n2", "n3");
     start("troupe.craq.batch-bytes = 64 KiB");
     List<String> forwards = new ArrayList<>();
-    world.carries = sent -> !(sent.message() instanceof Forward) || forwards.add(sent.from());
+    world.carries = sent -> !carriesWrites(sent) || forwards.add(sent.from());
 
     Stream.generate(() -> world.on(CLIENT, craq -> craq.increment(KEY, 1)))
         .limit(50)
@@ -203,7 +206,7 @@ class RareCasesTest extends OneChain {
     start("");
     String tail = member(2);
     long committed = world.replica(tail, 0).log.committed();
-    world.carries = sent -> !(sent.message() instanceof Forward && sent.to().equals(tail));
+    world.carries = sent -> !(carriesWrites(sent) && sent.to().equals(tail));
 
     for (int batch = 0; batch < 3; batch++) {
       var unused = world.on(CLIENT, craq -> craq.increment(KEY, 1));
