@@ -5,13 +5,17 @@ import static dev.troupe.gfs.s3.Ports.await;
 import static dev.troupe.gfs.s3.Ports.randomBytes;
 import static dev.troupe.gfs.s3.Ports.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.s3.wire.Operation;
+import dev.troupe.gfs.s3.wire.S3Request;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
+import java.util.Map;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +84,12 @@ class BadInputTest {
       assertThat(ports.raw("POST " + ports.path("?delete"), " ".repeat(4 << 20)))
           .contains("MaxMessageLengthExceeded");
     }
+  }
+
+  @Test
+  void aBucketInTheHostsNameIsNotTakenFromThePath() {
+    S3Request request = S3Request.parse("PUT", "/a/b", Map.of("host", "bucket.localhost:1"));
+    assertThatThrownBy(() -> Operation.of(request)).hasMessageContaining("path style");
   }
 
   @Test

@@ -89,8 +89,9 @@ record SignatureV4(
     String life = request.text("X-Amz-Expires");
     if (!request.text("X-Amz-Algorithm").equals(ALGORITHM)) {
       throw malformed.because("X-Amz-Algorithm must be " + ALGORITHM);
-    } else if (!life.matches("\\d{1,6}") || Long.parseLong(life) > MOST_LIFE.toSeconds()) {
-      throw malformed.because("X-Amz-Expires must be from 0 to " + MOST_LIFE.toSeconds());
+    } else if (!life.matches("-?\\d{1,6}") || Long.parseLong(life) > MOST_LIFE.toSeconds()) {
+      throw malformed.because(
+          "X-Amz-Expires must be a number of seconds up to " + MOST_LIFE.toSeconds());
     }
     String payload = request.header(Payload.SHA256_HEADER).orElse(Payload.UNSIGNED);
     SignatureV4 signature =
