@@ -67,9 +67,11 @@ public final class EverydayTurn {
           plan.idle().toSeconds(),
           () -> Thread.sleep(plan.idle().toMillis()));
       list();
-      // Before the word count, whose JVMs go on compiling for seconds.
-      putFiles();
       countWords();
+      // The JIT compilers go on for seconds, which would count for the next work.
+      Thread.sleep(plan.idle().toMillis());
+      putFiles();
+      Thread.sleep(plan.idle().toMillis() / 2);
       killLeader();
     }
     Folders.delete(nodes.folder());
@@ -118,7 +120,7 @@ public final class EverydayTurn {
   }
 
   private void killLeader() throws IOException, InterruptedException {
-    Thread.sleep(plan.idle().toMillis()); // for those JVMs
+
     List<ProcessHandle> survivors = processes();
     List<Endpoint> followers = new ArrayList<>();
     List<ProcessHandle> leaders = new ArrayList<>();

@@ -169,6 +169,8 @@ class FileCommandsTest {
   @EnabledOnOs(value = OS.LINUX, disabledReason = "temporary folders elsewhere have long paths")
   void aCallWhoseAnswerIsLostWithItsNodeTakesEffectOnce(String lost) throws IOException {
     Path file = write("a", 100);
+    troupe(0, "gfs put ~/a @-first"); // a new node may take longer than a command waits for it
+
     List<String> lines = List.of("put ~/a @/a", "mv @/a @/b", "get @/b ~/b", "rm @/b");
     assertThat(relayed(lost, () -> lines.forEach(line -> troupe(0, "gfs " + line))))
         .containsSubsequence("writeDraft", "publishDraft", "rename", "readAt", "delete");
