@@ -13,7 +13,7 @@ public final class ListRules {
   private static final int MOST_ENTRIES = 1_000;
 
   /** Of paths, owners and metadata in one answer, so that it stays well below a message's limit. */
-  private static final int MOST_TEXT = 256 << 10;
+  private static final int MOST_TEXT = 128 << 10;
 
   private ListRules() {}
 

@@ -1,0 +1,96 @@
+package dev.troupe.gfs;
+
+import java.util.ArrayList;
+import dev.troupe.testkit.sim.UsualFaults;
+import org.apache.pekko.annotation.InternalApi;
+import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.testkit.sim.Sim;
+import org.apache.pekko.actor.Cancellable;
+import java.time.Duration;
+import dev.troupe.testkit.sim.CountedReport;
+import java.util.List;
+import dev.troupe.testkit.sim.Simulation;
+import java.util.function.Consumer;
+
+
+/**
+ * Plays short runs in which users race for the keys of a bucket, through faults and takeovers. Each
+ * bucket must be linearizable, each object be read as it was put, and all other chunks be freed.
+ */
+@InternalApi
+public final class ObjectSimulation implements Simulation<CountedReport> {
+  /** Virtual time in which things go wrong. The power may fail after three seconds. */
+  public static final Duration FAULTS = Duration.ofSeconds(4);
+
+  private static final int SERVERS = 3;
+  private static final List<String> USERS = List.of("user1", "user2");
+  private static final Duration PACE = Duration.ofMillis(40);
+
+  private static final int BUCKETS = 2;
+
+  /** So that a short run has checkpoints, and soon collects its garbage. */
+  private static final String SETTINGS = """
+      troupe.gfs.master { snapshot-events = 40, garbage-delay = 1 s, draft-timeout = 2 s }
+      troupe.gfs.client.renew-draft = 400 ms
+      """;
+
+  private final String replay;
+  private final Consumer<String> trace;
+
+  /** Takes the command that replays a run, as {@link GfsSimulation} does. */
+  public ObjectSimulation(String replay) {
+    this(replay, null);
+  }
+
+  private ObjectSimulation(String replay, Consumer<String> trace) {
+    this.replay = replay;
+    this.trace = trace;
+  }
+
+  @Override
+  public ObjectSimulation tracedTo(Consumer<String> listener) {
+    return new ObjectSimulation(replay, listener);
+  }
+
+  @Override
+  public CountedReport run(long seed) {
+    try (GfsWorld world = new GfsWorld(seed, SERVERS, USERS, replay, SETTINGS)) {
+      Sim sim = world.sim;
+      if (trace != null) {
+        sim.traceTo(trace);
+      }
+      SimNode auditor = sim.node(USERS.get(0));
+      Audit audit = new Audit(world, auditor);
+      ObjectCalls calls = new ObjectCalls(sim);
+      List<SimBucket> buckets = new ArrayList<>();
+      for (int i = 0; i < BUCKETS; i++) {
+        String path = "/b" + i;
+        audit.ask(user -> user.gfs().mkdirs(path));
+        buckets.add(new SimBucket(sim, calls, path));
+      }
+      play(sim, calls, buckets);
+      calls.awaitAll();
+      calls.judge();
+      audit.awaitReplicas();
+      buckets.forEach(bucket -> bucket.readAll(auditor, audit));
+      calls.judge();
+      return calls.report();
+    }
+  }
+
+  private static void play(Sim sim, ObjectCalls calls, List<SimBucket> buckets) {
+    UsualFaults faults = UsualFaults.begin(sim);
+    List<Cancellable> events = new ArrayList<>();
+    events.add(sim.events("takeovers", Duration.ofMillis(1_300), () -> sim.node(GfsWorld.MASTER).tell(SimMasters.Command.TAKE_OVER)));
+    for (String user : USERS) {
+      events.add(sim.events(user, PACE, () -> {
+        if (calls.mayAsk(sim.node(user))) {
+          buckets.get(sim.random().nextInt(BUCKETS)).ask(sim.node(user));
+        }
+      }));
+    }
+    sim.runFor(FAULTS);
+    faults.stop();
+    events.forEach(Cancellable::cancel);
+  }
+}
