@@ -1,9 +1,5 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.objects.Condition;
-import dev.troupe.gfs.objects.ObjectKey;
-import dev.troupe.gfs.objects.ObjectMetadata;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -14,6 +10,9 @@ import dev.troupe.gfs.GfsMessage.MakeFolder;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Undelete;
+import dev.troupe.gfs.objects.Condition;
+import dev.troupe.gfs.objects.ObjectKey;
+import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
@@ -46,7 +45,8 @@ class MasterCheckpointsTest {
   private final TreeMap<Long, Answer> answers = new TreeMap<>();
   private final List<Object> seen = new ArrayList<>();
   private List<String> older = List.of("n2");
-  private boolean allSeen = true; private List<String> withoutObjects = List.of("n3");
+  private boolean allSeen = true;
+  private List<String> withoutObjects = List.of("n3");
   private long lastId;
   private int folders;
 
@@ -57,9 +57,12 @@ class MasterCheckpointsTest {
           return older;
         }
 
-        @Override public List<String> withoutObjects(boolean onlySeen) { return withoutObjects; }
+        @Override
+        public List<String> withoutObjects(boolean onlySeen) {
+          return withoutObjects;
+        }
 
-@Override
+        @Override
         public boolean areUpgraded() {
           return allSeen && older.isEmpty();
         }
@@ -109,34 +112,46 @@ class MasterCheckpointsTest {
   }
 
   private Answer makeBucket(String path) {
- return ask(id -> new GfsMessage.PutObject(CLIENT, id, new ObjectKey(path, ""), Condition.NONE, ObjectMetadata.NONE.pack(), 0, 0, List.of(), ""));
-}
+    return ask(
+        id ->
+            new GfsMessage.PutObject(
+                CLIENT,
+                id,
+                new ObjectKey(path, ""),
+                Condition.NONE,
+                ObjectMetadata.NONE.pack(),
+                0,
+                0,
+                List.of(),
+                ""));
+  }
 
-@Test
-void objectsWaitForAllVotersOnce() {
- older = List.of();
- sim.runFor(SETTINGS.master().missingAfter().plusSeconds(1));
- assertThat(makeBucket("/b").toString()).contains("NOT_UPGRADED", "upgrade n3");
- withoutObjects = List.of();
- answers.remove(lastId--); // The same request again: an older voter could not read a logged refusal.
- assertThat(makeBucket("/b")).isInstanceOf(GfsMessage.Status.class);
- withoutObjects = List.of("n3");
- sim.node("master").crash();
- sim.node("master").restart();
- assertThat(makeBucket("/c")).isInstanceOf(GfsMessage.Status.class);
-}
+  @Test
+  void objectsWaitForAllVotersOnce() {
+    older = List.of();
+    sim.runFor(SETTINGS.master().missingAfter().plusSeconds(1));
+    assertThat(makeBucket("/b").toString()).contains("NOT_UPGRADED", "upgrade n3");
+    withoutObjects = List.of();
+    answers.remove(
+        lastId--); // The same request again: an older voter could not read a logged refusal.
+    assertThat(makeBucket("/b")).isInstanceOf(GfsMessage.Status.class);
+    withoutObjects = List.of("n3");
+    sim.node("master").crash();
+    sim.node("master").restart();
+    assertThat(makeBucket("/c")).isInstanceOf(GfsMessage.Status.class);
+  }
 
-@Test
-void aCheckpointWithoutTheTableOfMetadataOpens() {
- MasterState state = MasterState.EMPTY.after(new GfsEvent.FolderMade("/a"), 1);
- List<Checkpoint.Piece> pieces = new ArrayList<>();
- Checkpoint.pieces(state, 256).forEachRemaining(pieces::add);
- List<Integer> rows = Checkpoint.of(state, pieces.size()).rows().subList(0, 9);
- Checkpoint old = new Checkpoint(pieces.size(), rows, List.of(), List.of(), 0, 0, List.of());
- assertThat(old.state(pieces).names().folders()).isOne();
-}
+  @Test
+  void aCheckpointWithoutTheTableOfMetadataOpens() {
+    MasterState state = MasterState.EMPTY.after(new GfsEvent.FolderMade("/a"), 1);
+    List<Checkpoint.Piece> pieces = new ArrayList<>();
+    Checkpoint.pieces(state, 256).forEachRemaining(pieces::add);
+    List<Integer> rows = Checkpoint.of(state, pieces.size()).rows().subList(0, 9);
+    Checkpoint old = new Checkpoint(pieces.size(), rows, List.of(), List.of(), 0, 0, List.of());
+    assertThat(old.state(pieces).names().folders()).isOne();
+  }
 
-private void makeFolders(int count) {
+  private void makeFolders(int count) {
     for (int i = 0; i < count; i++) {
       String path = "/many/" + Integer.toHexString(++folders * 1_000_003).repeat(20);
       assertThat(ask(id -> new MakeFolder(CLIENT, id, path))).isInstanceOf(Done.class);

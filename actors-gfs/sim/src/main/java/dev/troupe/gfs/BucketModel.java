@@ -1,28 +1,32 @@
 package dev.troupe.gfs;
 
 import dev.troupe.gfs.objects.Condition;
-import java.util.Optional;
+import dev.troupe.gfs.objects.ListQuery;
 import dev.troupe.gfs.objects.ObjectPage;
-import java.util.function.Supplier;
-import java.util.Comparator;
-import java.util.Objects;
-import java.util.TreeMap;
+import dev.troupe.gfs.objects.ObjectProblem;
+import dev.troupe.testkit.judge.Model;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import dev.troupe.gfs.objects.ListQuery;
-import dev.troupe.gfs.objects.ObjectProblem;
-
-import dev.troupe.testkit.judge.Model;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
-/** Models a bucket as S3 describes it: a flat, sorted map from keys to ETags. Empty for no bucket. */
+/**
+ * Models a bucket as S3 describes it: a flat, sorted map from keys to ETags. Empty for no bucket.
+ */
 final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
   static final String DONE = "done";
   static final Comparator<String> UTF8 =
       Comparator.comparing(key -> key.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
-  enum Bucket { CREATE, DELETE }
+  enum Bucket {
+    CREATE,
+    DELETE
+  }
 
   /**
    * Also a copy or a join.
@@ -47,13 +51,18 @@ final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
   }
 
   @Override
-  public Step<Optional<SortedMap<String, String>>> apply(Optional<SortedMap<String, String>> bucket, Object input) {
+  public Step<Optional<SortedMap<String, String>>> apply(
+      Optional<SortedMap<String, String>> bucket, Object input) {
     if (input == Bucket.CREATE) {
-      return bucket.isEmpty() ? new Step<>(initial(), DONE) : new Step<>(bucket, ObjectProblem.BUCKET_EXISTS);
+      return bucket.isEmpty()
+          ? new Step<>(initial(), DONE)
+          : new Step<>(bucket, ObjectProblem.BUCKET_EXISTS);
     } else if (bucket.isEmpty()) {
       return new Step<>(bucket, ObjectProblem.NO_SUCH_BUCKET);
     } else if (input == Bucket.DELETE) {
-      return bucket.get().isEmpty() ? new Step<>(Optional.empty(), DONE) : new Step<>(bucket, ObjectProblem.BUCKET_NOT_EMPTY);
+      return bucket.get().isEmpty()
+          ? new Step<>(Optional.empty(), DONE)
+          : new Step<>(bucket, ObjectProblem.BUCKET_NOT_EMPTY);
     }
     SortedMap<String, String> keys = new TreeMap<>(bucket.get());
     Object output = applyTo(keys, input);
@@ -66,20 +75,28 @@ final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
     } else if (input instanceof Put put) {
       return unlessViolated(put.condition, keys.get(put.key), () -> put(keys, put));
     } else if (input instanceof Delete delete) {
-      return unlessViolated(delete.condition, keys.get(delete.key), () -> { keys.remove(delete.key); return DONE; });
+      return unlessViolated(
+          delete.condition,
+          keys.get(delete.key),
+          () -> {
+            keys.remove(delete.key);
+            return DONE;
+          });
     }
     return list(keys, (ListQuery) input);
   }
 
   private static Object unlessViolated(Condition condition, String etag, Supplier<Object> change) {
-    if (condition.equals(Condition.NONE) || condition.equals(etag == null ? Condition.ABSENT : Condition.matching(etag))) {
+    if (condition.equals(Condition.NONE)
+        || condition.equals(etag == null ? Condition.ABSENT : Condition.matching(etag))) {
       return change.get();
     }
     return etag == null ? ObjectProblem.NO_SUCH_KEY : ObjectProblem.PRECONDITION_FAILED;
   }
 
   private static Object put(SortedMap<String, String> keys, Put put) {
-    if (keys.keySet().stream().anyMatch(key -> key.startsWith(put.key + "/") || put.key.startsWith(key + "/"))) {
+    if (keys.keySet().stream()
+        .anyMatch(key -> key.startsWith(put.key + "/") || put.key.startsWith(key + "/"))) {
       return ObjectProblem.CONFLICT;
     } else if (!keys.values().containsAll(put.sources)) {
       return ObjectProblem.SOURCE_CHANGED;
@@ -94,7 +111,10 @@ final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
     SortedMap<String, String> entries = new TreeMap<>(UTF8);
     keys.forEach(
         (key, etag) -> {
-          int cut = query.delimiter().isEmpty() ? -1 : key.indexOf(query.delimiter(), query.prefix().length());
+          int cut =
+              query.delimiter().isEmpty()
+                  ? -1
+                  : key.indexOf(query.delimiter(), query.prefix().length());
           String entry = cut < 0 ? key : key.substring(0, cut) + query.delimiter();
           if (key.startsWith(query.prefix()) && UTF8.compare(entry, query.after()) > 0) {
             entries.put(entry, cut < 0 ? key + "=" + etag : null);
@@ -108,6 +128,9 @@ final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
   }
 
   static List<Object> shown(ObjectPage page) {
-    return List.of(page.objects().stream().map(it -> it.key() + "=" + it.etag()).toList(), page.prefixes(), page.next().orElse(""));
+    return List.of(
+        page.objects().stream().map(it -> it.key() + "=" + it.etag()).toList(),
+        page.prefixes(),
+        page.next().orElse(""));
   }
 }

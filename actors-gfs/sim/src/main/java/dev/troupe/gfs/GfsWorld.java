@@ -92,11 +92,16 @@ final class GfsWorld implements AutoCloseable {
    * @param chunkServers how many, in racks of two
    * @param replay the command that replays a run
    */
-  GfsWorld(long seed, int chunkServers, List<String> users, String replay) { this(seed, chunkServers, users, replay, ""); }
+  GfsWorld(long seed, int chunkServers, List<String> users, String replay) {
+    this(seed, chunkServers, users, replay, "");
+  }
 
-/** The same with further settings. */
-GfsWorld(long seed, int chunkServers, List<String> users, String replay, String settings) {
-    sim = Sim.seeded(seed, SimSettings.defaults().withNodeConfig(SETTINGS + settings).withReplayHint(replay));
+  /** The same with further settings. */
+  GfsWorld(long seed, int chunkServers, List<String> users, String replay, String settings) {
+    sim =
+        Sim.seeded(
+            seed,
+            SimSettings.defaults().withNodeConfig(SETTINGS + settings).withReplayHint(replay));
     watch = new ProtocolWatch(sim);
     sim.node(MASTER, this::master);
     for (int i = 1; i <= chunkServers; i++) {

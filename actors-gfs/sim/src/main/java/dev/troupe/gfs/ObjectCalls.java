@@ -1,33 +1,32 @@
 package dev.troupe.gfs;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import dev.troupe.testkit.sim.Counts;
-import java.util.Optional;
-import dev.troupe.testkit.sim.SimNode;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletionException;
-import dev.troupe.testkit.sim.Sim;
-import java.time.Duration;
-import java.util.Locale;
-import dev.troupe.testkit.sim.CountedReport;
-import java.util.List;
-import dev.troupe.gfs.objects.ObjectProblem;
-import dev.troupe.gfs.objects.ObjectException;
-import java.util.function.Function;
-
 import dev.troupe.gfs.GfsWorld.User;
+import dev.troupe.gfs.objects.ObjectException;
+import dev.troupe.gfs.objects.ObjectProblem;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
+import dev.troupe.testkit.sim.CountedReport;
+import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Records the users' calls about objects, and judges each bucket's history as a whole. */
 final class ObjectCalls {
   private record Open(SimNode node, int life) {}
 
   /** For each user, since the judge must try the orders of all open calls. */
-private static final int MOST_OPEN = 5;
+  private static final int MOST_OPEN = 5;
 
-private final Sim sim;
+  private final Sim sim;
   private final History history = new History();
   private final List<Open> open = new ArrayList<>();
   private Counts exercised = Counts.NONE;
@@ -41,27 +40,47 @@ private final Sim sim;
    * @param what under which a success is counted
    * @param input and the call's result are those of {@link BucketModel}
    */
-  void call(SimNode node, String what, String bucket, Object input, Function<User, CompletionStage<?>> ask) {
+  void call(
+      SimNode node,
+      String what,
+      String bucket,
+      Object input,
+      Function<User, CompletionStage<?>> ask) {
     sim.trace(node.name() + " asks " + bucket + " " + input);
-    Open call = new Open(node, node.lives()); open.add(call); GfsWorld.on(node, user -> {
-      History.Operation operation = history.invoke(node.name(), bucket, input, sim.steps());
-      ask.apply(user).whenComplete((result, failure) -> {
-        if (!Sim.isUnwinding() && isAlive(call)) {
-          open.remove(call);
-          end(operation, what, result, failure instanceof CompletionException ? failure.getCause() : failure);
-        }
-      });
-    });
+    Open call = new Open(node, node.lives());
+    open.add(call);
+    GfsWorld.on(
+        node,
+        user -> {
+          History.Operation operation = history.invoke(node.name(), bucket, input, sim.steps());
+          ask.apply(user)
+              .whenComplete(
+                  (result, failure) -> {
+                    if (!Sim.isUnwinding() && isAlive(call)) {
+                      open.remove(call);
+                      end(
+                          operation,
+                          what,
+                          result,
+                          failure instanceof CompletionException ? failure.getCause() : failure);
+                    }
+                  });
+        });
   }
 
   private void end(History.Operation operation, String what, Object result, Throwable failure) {
     if (failure == null) {
       answer(operation, what, result);
     } else if (failure instanceof ObjectException declined) {
-      if (what.equals(SimBucket.COPYING_JOINS) && declined.problem() == ObjectProblem.SOURCE_CHANGED) {
-        operation.failed(sim.steps()); // The client may notice it before the master judges the rest.
+      if (what.equals(SimBucket.COPYING_JOINS)
+          && declined.problem() == ObjectProblem.SOURCE_CHANGED) {
+        operation.failed(
+            sim.steps()); // The client may notice it before the master judges the rest.
       } else {
-        answer(operation, declined.problem().name().toLowerCase(Locale.ROOT).replace('_', ' '), declined.problem());
+        answer(
+            operation,
+            declined.problem().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+            declined.problem());
       }
     } else if (!(failure instanceof GfsException refused) || refused.why() == Refusal.BAD_REQUEST) {
       sim.found("a call fails only for a fault", operation + ": " + failure);
@@ -82,10 +101,15 @@ private final Sim sim;
     return call.node.isUp() && call.node.lives() == call.life;
   }
 
-  boolean mayAsk(SimNode node) { return node.isUp() && Collections.frequency(open, new Open(node, node.lives())) < MOST_OPEN; }
+  boolean mayAsk(SimNode node) {
+    return node.isUp() && Collections.frequency(open, new Open(node, node.lives())) < MOST_OPEN;
+  }
 
-void awaitAll() {
-    sim.runUntil("every call has ended", () -> open.stream().noneMatch(ObjectCalls::isAlive), Duration.ofSeconds(60));
+  void awaitAll() {
+    sim.runUntil(
+        "every call has ended",
+        () -> open.stream().noneMatch(ObjectCalls::isAlive),
+        Duration.ofSeconds(60));
   }
 
   void judge() {
@@ -96,6 +120,7 @@ void awaitAll() {
   }
 
   CountedReport report() {
-    return CountedReport.of(sim, history.size(), answered, group -> group.startsWith("user"), exercised);
+    return CountedReport.of(
+        sim, history.size(), answered, group -> group.startsWith("user"), exercised);
   }
 }

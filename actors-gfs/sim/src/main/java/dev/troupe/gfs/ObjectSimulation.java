@@ -1,17 +1,16 @@
 package dev.troupe.gfs;
 
-import java.util.ArrayList;
-import dev.troupe.testkit.sim.UsualFaults;
-import org.apache.pekko.annotation.InternalApi;
-import dev.troupe.testkit.sim.SimNode;
-import dev.troupe.testkit.sim.Sim;
-import org.apache.pekko.actor.Cancellable;
-import java.time.Duration;
 import dev.troupe.testkit.sim.CountedReport;
-import java.util.List;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.Simulation;
+import dev.troupe.testkit.sim.UsualFaults;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
-
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Plays short runs in which users race for the keys of a bucket, through faults and takeovers. Each
@@ -29,7 +28,8 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
   private static final int BUCKETS = 2;
 
   /** So that a short run has checkpoints, and soon collects its garbage. */
-  private static final String SETTINGS = """
+  private static final String SETTINGS =
+      """
       troupe.gfs.master { snapshot-events = 40, garbage-delay = 1 s, draft-timeout = 2 s }
       troupe.gfs.client.renew-draft = 400 ms
       """;
@@ -71,6 +71,7 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
       play(sim, calls, buckets);
       calls.awaitAll();
       calls.judge();
+      audit.startAllAgain();
       audit.awaitReplicas();
       buckets.forEach(bucket -> bucket.readAll(auditor, audit));
       calls.judge();
@@ -81,13 +82,21 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
   private static void play(Sim sim, ObjectCalls calls, List<SimBucket> buckets) {
     UsualFaults faults = UsualFaults.begin(sim);
     List<Cancellable> events = new ArrayList<>();
-    events.add(sim.events("takeovers", Duration.ofMillis(1_300), () -> sim.node(GfsWorld.MASTER).tell(SimMasters.Command.TAKE_OVER)));
+    events.add(
+        sim.events(
+            "takeovers",
+            Duration.ofMillis(1_300),
+            () -> sim.node(GfsWorld.MASTER).tell(SimMasters.Command.TAKE_OVER)));
     for (String user : USERS) {
-      events.add(sim.events(user, PACE, () -> {
-        if (calls.mayAsk(sim.node(user))) {
-          buckets.get(sim.random().nextInt(BUCKETS)).ask(sim.node(user));
-        }
-      }));
+      events.add(
+          sim.events(
+              user,
+              PACE,
+              () -> {
+                if (calls.mayAsk(sim.node(user))) {
+                  buckets.get(sim.random().nextInt(BUCKETS)).ask(sim.node(user));
+                }
+              }));
     }
     sim.runFor(FAULTS);
     faults.stop();

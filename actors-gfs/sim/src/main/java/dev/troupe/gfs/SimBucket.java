@@ -1,29 +1,29 @@
 package dev.troupe.gfs;
 
-import org.apache.pekko.util.ByteString;
+import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.objects.Condition;
-import org.apache.pekko.stream.javadsl.Source;
-import dev.troupe.testkit.sim.SimNode;
-import dev.troupe.gfs.objects.StoredObject;
-import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
-import dev.troupe.testkit.sim.Sim;
-import dev.troupe.gfs.objects.ObjectKey;
-import java.util.Map;
-import java.util.List;
-import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.objects.JoinRules;
 import dev.troupe.gfs.objects.ListQuery;
+import dev.troupe.gfs.objects.ObjectKey;
+import dev.troupe.gfs.objects.ObjectMetadata;
+import dev.troupe.gfs.objects.StoredObject;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-
-import dev.troupe.gfs.GfsWorld.User;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 
 /** Makes random calls on the few keys of one bucket, so that they race, and checks what is read. */
 final class SimBucket {
   static final String COPYING_JOINS = "joins by copying";
 
   /** Their orders by UTF-8, by UTF-16 and folder by folder all differ, and some exclude others. */
-  private static final List<String> KEYS = List.of("a", "a.b", "a/", "a/x/y", "a/\uff21", "a/\ud83d\ude00");
+  private static final List<String> KEYS =
+      List.of("a", "a.b", "a/", "a/x/y", "a/\uff21", "a/\ud83d\ude00");
 
   private static final List<String> PARTS = List.of("u/1", "u/2");
 
@@ -57,11 +57,23 @@ final class SimBucket {
       join(node, key);
     } else if (kind < 75) {
       Condition condition = condition(key);
-      change(node, "deletions", new BucketModel.Delete(key, condition), user -> user.gfs().objects().delete(key(key), condition));
+      change(
+          node,
+          "deletions",
+          new BucketModel.Delete(key, condition),
+          user -> user.gfs().objects().delete(key(key), condition));
     } else if (kind < 87) {
       get(node, key);
     } else {
-      list(node, new ListQuery(path, any(List.of("", "a", "a/")), any(List.of("", "/")), any(List.of("", key)), sim.random().nextInt(1, 6), false));
+      list(
+          node,
+          new ListQuery(
+              path,
+              any(List.of("", "a", "a/")),
+              any(List.of("", "/")),
+              any(List.of("", key)),
+              sim.random().nextInt(1, 6),
+              false));
     }
   }
 
@@ -74,7 +86,8 @@ final class SimBucket {
   }
 
   private Condition condition(String key) {
-    Condition same = seen.containsKey(key) ? Condition.matching(seen.get(key).etag()) : Condition.NONE;
+    Condition same =
+        seen.containsKey(key) ? Condition.matching(seen.get(key).etag()) : Condition.NONE;
     return any(List.of(Condition.NONE, Condition.ABSENT, same, same));
   }
 
@@ -88,20 +101,38 @@ final class SimBucket {
     return etag;
   }
 
-  private void change(SimNode node, String what, Object input, Function<User, CompletionStage<?>> ask) {
-    calls.call(node, what, path, input, user -> ask.apply(user).thenApply(result -> {
-      if (result instanceof StoredObject object && object.file().kind() == FileKind.PLAIN) {
-        seen.put(object.key(), object);
-      }
-      return BucketModel.DONE;
-    }));
+  private void change(
+      SimNode node, String what, Object input, Function<User, CompletionStage<?>> ask) {
+    calls.call(
+        node,
+        what,
+        path,
+        input,
+        user ->
+            ask.apply(user)
+                .thenApply(
+                    result -> {
+                      if (result instanceof StoredObject object
+                          && object.file().kind() == FileKind.PLAIN) {
+                        seen.put(object.key(), object);
+                      }
+                      return BucketModel.DONE;
+                    }));
   }
 
   private void changeBucket(SimNode node) {
     if (sim.random().nextInt(3) == 0) {
-      change(node, "buckets deleted", BucketModel.Bucket.DELETE, user -> user.gfs().objects().deleteBucket(path));
+      change(
+          node,
+          "buckets deleted",
+          BucketModel.Bucket.DELETE,
+          user -> user.gfs().objects().deleteBucket(path));
     } else {
-      change(node, "buckets made", BucketModel.Bucket.CREATE, user -> user.gfs().objects().createBucket(path, ObjectMetadata.NONE));
+      change(
+          node,
+          "buckets made",
+          BucketModel.Bucket.CREATE,
+          user -> user.gfs().objects().createBucket(path, ObjectMetadata.NONE));
     }
   }
 
@@ -112,10 +143,23 @@ final class SimBucket {
     String etag = newEtag(bytes);
     Condition condition = condition(key);
     boolean streams = sim.random().nextInt(4) == 0;
-    change(node, "puts", new BucketModel.Put(key, condition, etag, List.of(), ""),
-        user -> streams
-            ? Source.single(bytes).runWith(user.gfs().objects().put(key(key), condition, JoinRules.chunkSizeOfPart(bytes.size()), () -> metadata(etag)), user.system())
-            : user.gfs().objects().put(key(key), condition, bytes, metadata(etag)));
+    change(
+        node,
+        "puts",
+        new BucketModel.Put(key, condition, etag, List.of(), ""),
+        user ->
+            streams
+                ? Source.single(bytes)
+                    .runWith(
+                        user.gfs()
+                            .objects()
+                            .put(
+                                key(key),
+                                condition,
+                                JoinRules.chunkSizeOfPart(bytes.size()),
+                                () -> metadata(etag)),
+                        user.system())
+                : user.gfs().objects().put(key(key), condition, bytes, metadata(etag)));
   }
 
   private void join(SimNode node, String key) {
@@ -123,37 +167,63 @@ final class SimBucket {
     boolean copies = sim.random().nextInt(3) == 0;
     List<StoredObject> parts = copies ? List.of(any(known)) : List.of(any(known), any(known));
     List<String> sources = parts.stream().map(StoredObject::etag).toList();
-    String etag = newEtag(sources.stream().map(contents::get).reduce(ByteString::concat).orElseThrow());
+    String etag =
+        newEtag(sources.stream().map(contents::get).reduce(ByteString::concat).orElseThrow());
     Condition condition = condition(key);
-    boolean shares = JoinRules.chunkSize(parts.stream().map(StoredObject::file).toList()).isPresent();
-    change(node, copies ? "copies" : shares ? "joins of chunks" : COPYING_JOINS,
+    boolean shares =
+        JoinRules.chunkSize(parts.stream().map(StoredObject::file).toList()).isPresent();
+    change(
+        node,
+        copies ? "copies" : shares ? "joins of chunks" : COPYING_JOINS,
         new BucketModel.Put(key, condition, etag, sources, copies ? "" : "u/"),
-        user -> copies
-            ? user.gfs().objects().copy(parts.get(0), key(key), condition, metadata(etag))
-            : user.gfs().objects().join(parts, path + "/u", key(key), condition, metadata(etag)));
+        user ->
+            copies
+                ? user.gfs().objects().copy(parts.get(0), key(key), condition, metadata(etag))
+                : user.gfs()
+                    .objects()
+                    .join(parts, path + "/u", key(key), condition, metadata(etag)));
   }
 
   private void get(SimNode node, String key) {
-    calls.call(node, "heads", path, new BucketModel.Head(key),
-        user -> user.gfs().objects().head(key(key)).thenApply(object -> {
-          read(user, object);
-          return object.etag();
-        }));
+    calls.call(
+        node,
+        "heads",
+        path,
+        new BucketModel.Head(key),
+        user ->
+            user.gfs()
+                .objects()
+                .head(key(key))
+                .thenApply(
+                    object -> {
+                      read(user, object);
+                      return object.etag();
+                    }));
   }
 
   private CompletionStage<Void> read(User user, StoredObject object) {
-    return user.gfs().objects().read(object, 0, Long.MAX_VALUE)
+    return user.gfs()
+        .objects()
+        .read(object, 0, Long.MAX_VALUE)
         .runFold(ByteString.emptyByteString(), ByteString::concat, user.system())
-        .thenAcceptAsync(bytes -> {
-          calls.count("reads");
-          if (!bytes.equals(contents.get(object.etag())) || !object.metadata().equals(metadata(object.etag()))) {
-            sim.found(Rule.READ_AS_WRITTEN, bytes.size() + " bytes of " + object);
-          }
-        }, user.system().executionContext());
+        .thenAcceptAsync(
+            bytes -> {
+              calls.count("reads");
+              if (!bytes.equals(contents.get(object.etag()))
+                  || !object.metadata().equals(metadata(object.etag()))) {
+                sim.found(Rule.READ_AS_WRITTEN, bytes.size() + " bytes of " + object);
+              }
+            },
+            user.system().executionContext());
   }
 
   private void list(SimNode node, ListQuery query) {
-    calls.call(node, "listings", path, query, user -> user.gfs().objects().list(query).thenApply(BucketModel::shown));
+    calls.call(
+        node,
+        "listings",
+        path,
+        query,
+        user -> user.gfs().objects().list(query).thenApply(BucketModel::shown));
   }
 
   /** Adds the final keys to the history, and reads each of them. */

@@ -1,18 +1,17 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.objects.ListQuery;
 import dev.troupe.gfs.objects.ListRules;
 import dev.troupe.gfs.objects.ObjectKey;
-import java.util.Map;
-import java.util.Locale;
-import java.util.Arrays;
-import dev.troupe.gfs.objects.ObjectNames;
-import java.util.List;
 import dev.troupe.gfs.objects.ObjectMetadata;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import dev.troupe.gfs.objects.ListQuery;
+import dev.troupe.gfs.objects.ObjectNames;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
-
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Prints the master's time for a page of a listing among a thousand keys and among a million. Run
@@ -25,15 +24,16 @@ final class ListingFigures {
   static ObjectNames bucket(Stream<String> keys) {
     NamespaceEditor edit = new NamespaceEditor(NamespaceEditor.first());
     edit.makeFolder(NamespacePath.of("/b"), 1);
-    keys.forEach(key -> {
-      NamespacePath path = NamespacePath.of(new ObjectKey("/b", key).path());
-      long id = key.endsWith("/") ? -edit.makeFolder(path, 1) : edit.names().files().size() + 1;
-      if (id > 0) {
-        edit.add(FileRow.created(id, FileKind.PLAIN, 1 << 20, 3, 1));
-        edit.publish(id, path, 1);
-      }
-      edit.setMetadata(id, new ObjectMetadata(key, Map.of(), Map.of()).pack());
-    });
+    keys.forEach(
+        key -> {
+          NamespacePath path = NamespacePath.of(new ObjectKey("/b", key).path());
+          long id = key.endsWith("/") ? -edit.makeFolder(path, 1) : edit.names().files().size() + 1;
+          if (id > 0) {
+            edit.add(FileRow.created(id, FileKind.PLAIN, 1 << 20, 3, 1));
+            edit.publish(id, path, 1);
+          }
+          edit.setMetadata(id, new ObjectMetadata(key, Map.of(), Map.of()).pack());
+        });
     return new NamespaceObjects(edit.names());
   }
 
@@ -47,13 +47,18 @@ final class ListingFigures {
       ObjectNames names = bucket(IntStream.rangeClosed(1, keys).mapToObj(ListingFigures::key));
       long[] nanos = new long[2_000];
       for (int i = 0; i < nanos.length; i++) {
-        ListQuery query = new ListQuery("/b", "", "", key(random.nextInt(keys - 999)), 1_000, false);
+        ListQuery query =
+            new ListQuery("/b", "", "", key(random.nextInt(keys - 999)), 1_000, false);
         long began = System.nanoTime();
         ListRules.list(names, 1, query);
         nanos[i] = System.nanoTime() - began;
       }
       Arrays.sort(nanos);
-      System.out.printf(Locale.ROOT, "1,000 of %,d keys: %.2f ms (median)%n", keys, nanos[nanos.length / 2] / 1e6);
+      System.out.printf(
+          Locale.ROOT,
+          "1,000 of %,d keys: %.2f ms (median)%n",
+          keys,
+          nanos[nanos.length / 2] / 1e6);
     }
   }
 }

@@ -17,8 +17,10 @@ final class MutantProbe {
         "dev.troupe.gfs",
         "(?!.*(ChunkServer|RareCases|FoundCases|CommittedLength|Snapshot|BadSector|DamagedReplica|LeavingServers|PowerFailure|JournalDamage|Rebalancing|Registration|RepeatedChange|LargeCluster|Scrubbing|SeveralDisks|Objects|ObjectListing)Test).*");
     GfsSimulation simulation = new GfsSimulation("./troupe sim gfs --seed {seed}");
-    ObjectSimulation objects = new ObjectSimulation("./troupe sim gfs --objects --seed {seed}"); for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
-      Probe.simulate("./troupe sim gfs --objects", seed, objects::run); Probe.simulate("./troupe sim gfs", seed, simulation::run);
+    ObjectSimulation objects = new ObjectSimulation("./troupe sim gfs --objects --seed {seed}");
+    for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
+      Probe.simulate("./troupe sim gfs --objects", seed, objects::run);
+      Probe.simulate("./troupe sim gfs", seed, simulation::run);
     }
     Probe.survived();
   }

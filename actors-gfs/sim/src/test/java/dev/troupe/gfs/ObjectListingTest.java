@@ -1,32 +1,38 @@
 package dev.troupe.gfs;
 
-import java.util.concurrent.atomic.AtomicLong;
-import dev.troupe.gfs.objects.ListRules;
-import org.junit.jupiter.api.Test;
-import java.util.Objects;
-import java.util.TreeMap;
-import dev.troupe.gfs.objects.ObjectKey;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Iterator;
-import dev.troupe.gfs.objects.ObjectNames;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import dev.troupe.gfs.objects.ObjectMetadata;
-import java.util.stream.Stream;
-import dev.troupe.gfs.objects.ListQuery;
-import java.util.stream.IntStream;
-import java.util.Random;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.gfs.objects.ListQuery;
+import dev.troupe.gfs.objects.ListRules;
+import dev.troupe.gfs.objects.ObjectKey;
+import dev.troupe.gfs.objects.ObjectMetadata;
+import dev.troupe.gfs.objects.ObjectNames;
 import java.lang.reflect.Proxy;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order and the cost of listings. */
 class ObjectListingTest {
-  private static final int[] LETTERS = {'a', 'a', '/', '/', '-', '!', '0', 0xD7FF, 0xE000, 0xFFFF, 0x10000, 0x1F600, 0x10FFFF};
+  private static final int[] LETTERS = {
+    'a', 'a', '/', '/', '-', '!', '0', 0xD7FF, 0xE000, 0xFFFF, 0x10000, 0x1F600, 0x10FFFF
+  };
 
   private static String text(Random random, int longest) {
-    int[] letters = random.ints(random.nextInt(longest + 1), 0, random.nextBoolean() ? 7 : LETTERS.length).map(i -> LETTERS[i]).toArray();
+    int[] letters =
+        random
+            .ints(random.nextInt(longest + 1), 0, random.nextBoolean() ? 7 : LETTERS.length)
+            .map(i -> LETTERS[i])
+            .toArray();
     return new String(letters, 0, letters.length);
   }
 
@@ -37,23 +43,32 @@ class ObjectListingTest {
       SortedMap<String, String> keys = new TreeMap<>(BucketModel.UTF8);
       for (int i = 0; i < 150; i++) {
         String key = text(random, 5) + text(random, 2);
-        if (!key.isEmpty() && new ObjectKey("/b", key).problem().isEmpty()
-            && keys.keySet().stream().noneMatch(it -> it.startsWith(key + "/") || key.startsWith(it + "/"))) {
+        if (!key.isEmpty()
+            && new ObjectKey("/b", key).problem().isEmpty()
+            && keys.keySet().stream()
+                .noneMatch(it -> it.startsWith(key + "/") || key.startsWith(it + "/"))) {
           keys.put(key, key);
         }
       }
       ObjectNames names = ListingFigures.bucket(keys.keySet().stream());
       for (String key : keys.keySet()) {
         String after = random.nextBoolean() ? key : text(random, 4);
-        ListQuery query = new ListQuery("/b", text(random, 2), text(random, 2), after, random.nextInt(1, 30), false);
-        assertThat(shown(ListRules.list(names, 1, query))).as("seed %s, %s", seed, query).isEqualTo(BucketModel.list(keys, query));
+        ListQuery query =
+            new ListQuery(
+                "/b", text(random, 2), text(random, 2), after, random.nextInt(1, 30), false);
+        assertThat(shown(ListRules.list(names, 1, query)))
+            .as("seed %s, %s", seed, query)
+            .isEqualTo(BucketModel.list(keys, query));
       }
     }
   }
 
   private static List<Object> shown(GfsMessage.ObjectsListed page) {
     return List.of(
-        page.objects().stream().map(it -> ObjectMetadata.unpack(it.metadata()).etag()).map(key -> key + "=" + key).toList(),
+        page.objects().stream()
+            .map(it -> ObjectMetadata.unpack(it.metadata()).etag())
+            .map(key -> key + "=" + key)
+            .toList(),
         page.prefixes(),
         Objects.requireNonNullElse(page.next(), ""));
   }
@@ -65,14 +80,24 @@ class ObjectListingTest {
   }
 
   private static long rowsRead(String form, int keys) {
-    ObjectNames names = ListingFigures.bucket(Stream.concat(Stream.of("a/x", "\uff21"), IntStream.range(0, keys).mapToObj(i -> form.formatted(10_000 + i))));
+    ObjectNames names =
+        ListingFigures.bucket(
+            Stream.concat(
+                Stream.of("a/x", "\uff21"),
+                IntStream.range(0, keys).mapToObj(i -> form.formatted(10_000 + i))));
     AtomicLong rows = new AtomicLong();
-    ObjectNames counted = (ObjectNames) Proxy.newProxyInstance(ObjectNames.class.getClassLoader(), new Class<?>[] {ObjectNames.class},
-        (proxy, method, args) -> {
-          rows.incrementAndGet();
-          Object result = method.invoke(names, args);
-          return result instanceof Iterator<?> all ? Lazily.takeWhile(all, row -> rows.incrementAndGet() > 0) : result;
-        });
+    ObjectNames counted =
+        (ObjectNames)
+            Proxy.newProxyInstance(
+                ObjectNames.class.getClassLoader(),
+                new Class<?>[] {ObjectNames.class},
+                (proxy, method, args) -> {
+                  rows.incrementAndGet();
+                  Object result = method.invoke(names, args);
+                  return result instanceof Iterator<?> all
+                      ? Lazily.takeWhile(all, row -> rows.incrementAndGet() > 0)
+                      : result;
+                });
     for (String delimiter : List.of("", "/", ".")) {
       for (String after : List.of("", form.formatted(10_000 + keys - 100))) {
         ListRules.list(counted, 1, new ListQuery("/b", "", delimiter, after, 50, false));

@@ -1,39 +1,41 @@
 package dev.troupe.gfs;
 
-import org.apache.pekko.util.ByteString;
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.objects.Condition;
-import java.util.function.Function;
-import dev.troupe.gfs.objects.ObjectPage;
-import org.apache.pekko.stream.javadsl.Source;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import dev.troupe.gfs.objects.StoredObject;
-import java.util.concurrent.CompletionStage;
-import dev.troupe.gfs.objects.ObjectStore;
-import java.time.Duration;
+import dev.troupe.gfs.objects.ListQuery;
+import dev.troupe.gfs.objects.ObjectException;
 import dev.troupe.gfs.objects.ObjectKey;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import java.util.List;
 import dev.troupe.gfs.objects.ObjectMetadata;
+import dev.troupe.gfs.objects.ObjectPage;
+import dev.troupe.gfs.objects.ObjectProblem;
+import dev.troupe.gfs.objects.ObjectStore;
+import dev.troupe.gfs.objects.StoredObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import dev.troupe.gfs.objects.ObjectException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import dev.troupe.gfs.objects.ListQuery;
-import java.util.Random;
-import dev.troupe.gfs.objects.ObjectProblem;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.troupe.gfs.GfsWorld.User;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Objects beside the rest of GFS, with the real master, chunkservers and client. */
 class ObjectsTest {
-  private static final ObjectMetadata METADATA = new ObjectMetadata("tag", Map.of("crc", "1"), Map.of("type", "text"));
+  private static final ObjectMetadata METADATA =
+      new ObjectMetadata("tag", Map.of("crc", "1"), Map.of("type", "text"));
 
-  private final GfsWorld world = new GfsWorld(1, 3, List.of("user"), "ObjectsTest", "troupe.gfs.master.snapshot-events = 10");
+  private final GfsWorld world =
+      new GfsWorld(1, 3, List.of("user"), "ObjectsTest", "troupe.gfs.master.snapshot-events = 10");
   private final Audit audit = new Audit(world, world.sim.node("user"));
 
   ObjectsTest() {
@@ -50,7 +52,12 @@ class ObjectsTest {
   }
 
   private ObjectProblem problem(Function<ObjectStore, CompletionStage<?>> call) {
-    return ask(objects -> call.apply(objects).handle((none, why) -> why == null ? null : ((ObjectException) why.getCause()).problem()));
+    return ask(
+        objects ->
+            call.apply(objects)
+                .handle(
+                    (none, why) ->
+                        why == null ? null : ((ObjectException) why.getCause()).problem()));
   }
 
   private static ObjectKey key(String key) {
@@ -72,7 +79,10 @@ class ObjectsTest {
   }
 
   private void append(String key, int length) {
-    audit.ask(user -> Source.single(bytes(length)).runWith(user.gfs().appendTo(key(key).path()), user.system()));
+    audit.ask(
+        user ->
+            Source.single(bytes(length))
+                .runWith(user.gfs().appendTo(key(key).path()), user.system()));
   }
 
   private static CompletionStage<ByteString> whole(User user, Source<ByteString, ?> bytes) {
@@ -95,7 +105,8 @@ class ObjectsTest {
     IntStream.range(0, 20).forEach(i -> put("other", 0));
     world.sim.runFor(Duration.ofSeconds(1));
     restartMaster();
-    assertThat(List.of("moved/", "moved/x", "copy/", "copy/x")).allSatisfy(key -> assertThat(head(key).metadata()).isEqualTo(METADATA));
+    assertThat(List.of("moved/", "moved/x", "copy/", "copy/x"))
+        .allSatisfy(key -> assertThat(head(key).metadata()).isEqualTo(METADATA));
   }
 
   @Test
@@ -105,11 +116,13 @@ class ObjectsTest {
     assertThat(head("longer").metadata()).isEqualTo(METADATA);
     append("longer", 5);
     assertThat(head("longer").metadata()).isEqualTo(METADATA.afterChange());
-    assertThat(problem(objects -> objects.copy(before, key("copy"), Condition.NONE, METADATA))).isEqualTo(ObjectProblem.SOURCE_CHANGED);
+    assertThat(problem(objects -> objects.copy(before, key("copy"), Condition.NONE, METADATA)))
+        .isEqualTo(ObjectProblem.SOURCE_CHANGED);
 
     Condition same = Condition.matching(head("longer").etag());
     append("longer", 5);
-    assertThat(problem(objects -> objects.delete(key("longer"), same))).isEqualTo(ObjectProblem.PRECONDITION_FAILED);
+    assertThat(problem(objects -> objects.delete(key("longer"), same)))
+        .isEqualTo(ObjectProblem.PRECONDITION_FAILED);
 
     put("shorter", 10);
     audit.ask(user -> user.gfs().truncate("/b/shorter", 3));
@@ -121,11 +134,14 @@ class ObjectsTest {
     List<StoredObject> parts = List.of(put("u/1", 1_500), put("u/2", 1_500), put("u/3", 7));
     Set<Long> handles = audit.paths().keySet();
     ask(objects -> objects.join(parts, "/b/u", key("whole"), Condition.NONE, METADATA));
-    assertThat(audit.paths()).containsOnlyKeys(handles).allSatisfy((handle, path) -> assertThat(path).isEqualTo("/b/whole"));
+    assertThat(audit.paths())
+        .containsOnlyKeys(handles)
+        .allSatisfy((handle, path) -> assertThat(path).isEqualTo("/b/whole"));
     append("whole", 2_000);
     audit.awaitReplicas();
     ByteString read = audit.ask(user -> whole(user, user.gfs().read("/b/whole")));
-    assertThat(read).isEqualTo(bytes(1_500).concat(bytes(1_500)).concat(bytes(7)).concat(bytes(2_000)));
+    assertThat(read)
+        .isEqualTo(bytes(1_500).concat(bytes(1_500)).concat(bytes(7)).concat(bytes(2_000)));
   }
 
   @Test
@@ -135,20 +151,24 @@ class ObjectsTest {
     world.addServer();
     Set<Long> versions = new TreeSet<>();
     AtomicBoolean held = new AtomicBoolean(true);
-    world.lose((to, message) -> {
-      if (message instanceof GfsMessage.TakeVersion order) {
-        versions.add(order.version());
-        return held.get();
-      }
-      return false;
-    });
+    world.lose(
+        (to, message) -> {
+          if (message instanceof GfsMessage.TakeVersion order) {
+            versions.add(order.version());
+            return held.get();
+          }
+          return false;
+        });
     audit.ask(user -> user.gfs().setReplication("/b/u/2", 4));
     world.sim.runUntil(() -> !versions.isEmpty(), Duration.ofSeconds(10));
-    ask(objects -> objects.join(List.of(first, last), "/b/u", key("whole"), Condition.NONE, METADATA));
+    ask(
+        objects ->
+            objects.join(List.of(first, last), "/b/u", key("whole"), Condition.NONE, METADATA));
     held.set(false);
     world.sim.runFor(Duration.ofMillis(400));
     FileStatus whole = head("whole").file();
-    assertThat(audit.ask(user -> user.gfs().versions(whole)).get(1)).isEqualTo(versions.iterator().next());
+    assertThat(audit.ask(user -> user.gfs().versions(whole)).get(1))
+        .isEqualTo(versions.iterator().next());
   }
 
   @Test
@@ -156,20 +176,43 @@ class ObjectsTest {
     StoredObject object = put("a", 100_000);
     ask(objects -> objects.delete(key("a"), Condition.NONE));
     world.sim.schedule(Duration.ofMillis(3_300), this::restartMaster);
-    ByteString read = audit.ask(user -> whole(user, user.gfs().objects().read(object, 0, Long.MAX_VALUE).initialDelay(Duration.ofSeconds(5))));
+    ByteString read =
+        audit.ask(
+            user ->
+                whole(
+                    user,
+                    user.gfs()
+                        .objects()
+                        .read(object, 0, Long.MAX_VALUE)
+                        .initialDelay(Duration.ofSeconds(5))));
     assertThat(read).isEqualTo(bytes(100_000));
     audit.awaitReplicas();
   }
 
   @Test
   void whatCannotBeHeldLeavesNothing() {
-    for (String bad : List.of("a//b", "/a", "/", "a//", "a/../b", "a\nb", "x".repeat(256), "bytes/")) {
-      assertThat(problem(objects -> objects.put(key(bad), Condition.NONE, bytes(1), METADATA))).as(bad).isEqualTo(ObjectProblem.BAD_KEY);
+    for (String bad :
+        List.of("a//b", "/a", "/", "a//", "a/../b", "a\nb", "x".repeat(256), "bytes/")) {
+      assertThat(problem(objects -> objects.put(key(bad), Condition.NONE, bytes(1), METADATA)))
+          .as(bad)
+          .isEqualTo(ObjectProblem.BAD_KEY);
     }
-    ObjectMetadata large = new ObjectMetadata("", Map.of(), Map.of("a", "x".repeat(ObjectMetadata.MOST_BYTES)));
-    assertThat(problem(objects -> objects.put(key("a"), Condition.NONE, bytes(1), large))).isEqualTo(ObjectProblem.METADATA_TOO_LARGE);
-    Supplier<ObjectMetadata> failing = () -> { throw new IllegalStateException("wrong checksum"); };
-    Throwable failure = audit.ask(user -> Source.single(bytes(9)).runWith(user.gfs().objects().put(key("a"), Condition.NONE, 0, failing), user.system()).handle((none, why) -> why));
+    ObjectMetadata large =
+        new ObjectMetadata("", Map.of(), Map.of("a", "x".repeat(ObjectMetadata.MOST_BYTES)));
+    assertThat(problem(objects -> objects.put(key("a"), Condition.NONE, bytes(1), large)))
+        .isEqualTo(ObjectProblem.METADATA_TOO_LARGE);
+    Supplier<ObjectMetadata> failing =
+        () -> {
+          throw new IllegalStateException("wrong checksum");
+        };
+    Throwable failure =
+        audit.ask(
+            user ->
+                Source.single(bytes(9))
+                    .runWith(
+                        user.gfs().objects().put(key("a"), Condition.NONE, 0, failing),
+                        user.system())
+                    .handle((none, why) -> why));
     assertThat(failure).hasRootCauseMessage("wrong checksum");
     ask(objects -> objects.deleteBucket("/b"));
     audit.awaitReplicas();
@@ -190,7 +233,8 @@ class ObjectsTest {
   void aSmallGetAsksTheMasterOnce() {
     put("a", 1_000);
     List<Object> requests = new ArrayList<>();
-    world.lose((to, message) -> message instanceof GfsMessage.MasterRequest && !requests.add(message));
+    world.lose(
+        (to, message) -> message instanceof GfsMessage.MasterRequest && !requests.add(message));
     FileStatus file = head("a").file();
     audit.ask(user -> user.gfs().readAt(file, 0, 1_000));
     assertThat(requests).hasSize(1);

@@ -52,7 +52,10 @@ final class SimGfsCommand implements Callable<Integer> {
       description = "Measure the repair of a lost chunkserver among 10 to 1,000 instead.")
   private boolean figures;
 
-@Option(names = "--objects", description = "Let users race for the objects of S3 instead, in shorter runs.") private boolean objects;
+  @Option(
+      names = "--objects",
+      description = "Let users race for the objects of S3 instead, in shorter runs.")
+  private boolean objects;
 
   @Override
   public Integer call() throws Exception {
@@ -94,11 +97,18 @@ final class SimGfsCommand implements Callable<Integer> {
   }
 
   private int runObjects(PrintWriter out) throws Exception {
- if (nodes != null) { throw CommandFailure.usage("--objects takes no --nodes"); }
- return seeds.play("./troupe sim gfs --objects", "Objects on GFS; each seed %s virtual seconds with faults, and as long without as it takes.".formatted(ObjectSimulation.FAULTS.toSeconds()), ObjectSimulation::new, out);
-}
+    if (nodes != null) {
+      throw CommandFailure.usage("--objects takes no --nodes");
+    }
+    return seeds.play(
+        "./troupe sim gfs --objects",
+        "Objects on GFS; each seed %s virtual seconds with faults, and as long without as it takes."
+            .formatted(ObjectSimulation.FAULTS.toSeconds()),
+        ObjectSimulation::new,
+        out);
+  }
 
-private void runLarge(PrintWriter out) {
+  private void runLarge(PrintWriter out) {
     int servers = nodes == null ? 1_000 : nodes;
     if (servers < 10 || servers > 1_000 || servers % 5 != 0) {
       throw CommandFailure.usage("with --large, --nodes is a multiple of 5 from 10 to 1000");

@@ -1,13 +1,5 @@
 package dev.troupe.app.node;
 
-import dev.troupe.gfs.objects.Condition;
-import dev.troupe.gfs.objects.StoredObject;
-import dev.troupe.gfs.objects.ObjectStore;
-import dev.troupe.gfs.objects.ObjectKey;
-import java.util.Map;
-import dev.troupe.gfs.objects.ObjectMetadata;
-import dev.troupe.gfs.objects.ListQuery;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,6 +12,12 @@ import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.gfs.objects.Condition;
+import dev.troupe.gfs.objects.ListQuery;
+import dev.troupe.gfs.objects.ObjectKey;
+import dev.troupe.gfs.objects.ObjectMetadata;
+import dev.troupe.gfs.objects.ObjectStore;
+import dev.troupe.gfs.objects.StoredObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,6 +29,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -331,18 +330,25 @@ class FolderBackupTest {
       }
     }
     await(gfs().setOwner("/live/large", "ann", null));
-ObjectStore objects = gfs().objects();
-ObjectMetadata metadata = new ObjectMetadata("tag", Map.of("crc", "1"), Map.of("type", "text"));
-await(objects.put(new ObjectKey("/a", "o/"), Condition.NONE, ByteString.emptyByteString(), metadata));
-StoredObject object = await(objects.put(new ObjectKey("/a", "o/1"), Condition.NONE, ByteString.fromString("x"), metadata));
-await(objects.copy(object, new ObjectKey("/a", "o/2"), Condition.NONE, ObjectMetadata.NONE));
+    ObjectStore objects = gfs().objects();
+    ObjectMetadata metadata = new ObjectMetadata("tag", Map.of("crc", "1"), Map.of("type", "text"));
+    await(
+        objects.put(
+            new ObjectKey("/a", "o/"), Condition.NONE, ByteString.emptyByteString(), metadata));
+    StoredObject object =
+        await(
+            objects.put(
+                new ObjectKey("/a", "o/1"), Condition.NONE, ByteString.fromString("x"), metadata));
+    await(objects.copy(object, new ObjectKey("/a", "o/2"), Condition.NONE, ObjectMetadata.NONE));
     List<List<ByteString>> before = folders.stream().map(this::contents).toList();
     troupe(0, "backup --only gfs ~/bak");
     folders.forEach(folder -> await(gfs().deleteForGood(folder, true)));
 
     troupe(0, "restore ~/bak");
     assertThat(folders.stream().map(this::contents)).isEqualTo(before);
-assertThat(await(objects.list(new ListQuery("/a", "o", "", "", 9, true))).objects()).map(StoredObject::metadata).containsExactly(metadata, metadata, ObjectMetadata.NONE);
+    assertThat(await(objects.list(new ListQuery("/a", "o", "", "", 9, true))).objects())
+        .map(StoredObject::metadata)
+        .containsExactly(metadata, metadata, ObjectMetadata.NONE);
     for (String copy : List.of("/a", "/b")) {
       assertThat(handles(copy + "/large"))
           .filteredOn(it -> !handles("/live/large").contains(it))
