@@ -11,14 +11,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
  * Models a bucket as S3 describes it: a flat, sorted map from keys to ETags. Empty for no bucket.
  */
-final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
+final class BucketModel implements Model<Optional<NavigableMap<String, String>>> {
   static final String DONE = "done";
   static final Comparator<String> UTF8 =
       Comparator.comparing(key -> key.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
@@ -41,7 +41,7 @@ final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
   record Head(String key) {}
 
   @Override
-  public Optional<SortedMap<String, String>> initial() {
+  public Optional<NavigableMap<String, String>> initial() {
     return Optional.of(new TreeMap<>(UTF8));
   }
 
@@ -51,8 +51,8 @@ final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
   }
 
   @Override
-  public Step<Optional<SortedMap<String, String>>> apply(
-      Optional<SortedMap<String, String>> bucket, Object input) {
+  public Step<Optional<NavigableMap<String, String>>> apply(
+      Optional<NavigableMap<String, String>> bucket, Object input) {
     if (input == Bucket.CREATE) {
       return bucket.isEmpty()
           ? new Step<>(initial(), DONE)
@@ -64,12 +64,12 @@ final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
           ? new Step<>(Optional.empty(), DONE)
           : new Step<>(bucket, ObjectProblem.BUCKET_NOT_EMPTY);
     }
-    SortedMap<String, String> keys = new TreeMap<>(bucket.get());
+    NavigableMap<String, String> keys = new TreeMap<>(bucket.get());
     Object output = applyTo(keys, input);
     return new Step<>(Optional.of(keys), output);
   }
 
-  private static Object applyTo(SortedMap<String, String> keys, Object input) {
+  private static Object applyTo(NavigableMap<String, String> keys, Object input) {
     if (input instanceof Head head) {
       return keys.containsKey(head.key) ? keys.get(head.key) : ObjectProblem.NO_SUCH_KEY;
     } else if (input instanceof Put put) {
@@ -94,7 +94,7 @@ final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
     return etag == null ? ObjectProblem.NO_SUCH_KEY : ObjectProblem.PRECONDITION_FAILED;
   }
 
-  private static Object put(SortedMap<String, String> keys, Put put) {
+  private static Object put(NavigableMap<String, String> keys, Put put) {
     if (keys.keySet().stream()
         .anyMatch(key -> key.startsWith(put.key + "/") || put.key.startsWith(key + "/"))) {
       return ObjectProblem.CONFLICT;
@@ -107,8 +107,8 @@ final class BucketModel implements Model<Optional<SortedMap<String, String>>> {
   }
 
   /** A page in the form of {@link #shown}. */
-  static List<Object> list(SortedMap<String, String> keys, ListQuery query) {
-    SortedMap<String, String> entries = new TreeMap<>(UTF8);
+  static List<Object> list(NavigableMap<String, String> keys, ListQuery query) {
+    NavigableMap<String, String> entries = new TreeMap<>(UTF8);
     keys.forEach(
         (key, etag) -> {
           int cut =

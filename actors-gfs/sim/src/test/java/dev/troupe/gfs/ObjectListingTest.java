@@ -12,7 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -40,7 +40,7 @@ class ObjectListingTest {
   void anyPageIsThatOfASortedList() {
     for (int seed = 1; seed <= 60; seed++) {
       Random random = new Random(seed);
-      SortedMap<String, String> keys = new TreeMap<>(BucketModel.UTF8);
+      NavigableMap<String, String> keys = new TreeMap<>(BucketModel.UTF8);
       for (int i = 0; i < 150; i++) {
         String key = text(random, 5) + text(random, 2);
         if (!key.isEmpty()
