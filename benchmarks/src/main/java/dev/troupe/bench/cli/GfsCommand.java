@@ -8,11 +8,15 @@ import dev.troupe.bench.gfs.Hdfs;
 import dev.troupe.bench.gfs.PlainDisk;
 import dev.troupe.bench.gfs.TroupeGfs;
 import dev.troupe.bench.profile.Profiler;
+import dev.troupe.bench.result.Measured;
+import dev.troupe.bench.s3.S3Bench;
+import dev.troupe.bench.s3.S3System;
 import dev.troupe.bench.work.Stints;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -131,8 +135,18 @@ final class GfsCommand implements Callable<Integer> {
       description = "Least time of each work that reads or renames (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
+  @Option(
+      names = "--s3",
+      description =
+          "Measure the S3 port instead, with large objects, objects of 16 KB and listings. The "
+              + "systems are troupe, minio and seaweedfs, the last two from the PATH.")
+  private boolean s3;
+
   @Override
   public Integer call() throws Exception {
+    if (s3 && !isGiven("--systems")) {
+      systems = new LinkedHashSet<>(S3System.NAMES);
+    }
     check();
     GfsPlan plan =
         new GfsPlan(
@@ -145,22 +159,30 @@ final class GfsCommand implements Callable<Integer> {
             Duration.ofSeconds(warmUp),
             reporting.data(NAME));
     List<FileSystems> measured = new ArrayList<>();
+    List<S3System> stores = new ArrayList<>();
     for (String system : systems) {
-      measured.add(prepare(system));
+      if (s3) {
+        stores.add(S3System.named(system, Launcher.path(spec)));
+      } else {
+        measured.add(prepare(system));
+      }
     }
     Profiler profiler = profiling.profiler(NAME, reporting);
     reporting.begin();
     Map<String, String> versions = new LinkedHashMap<>();
-    for (FileSystems system : measured) {
+    for (Measured system : s3 ? stores : measured) {
       reporting.progress(system.name() + " " + system.version() + ": " + system.setup());
       versions.put(system.name(), system.version());
     }
-    Stints stints = new GfsBench(plan, measured, profiler, reporting::progress).run();
+    Stints stints =
+        s3
+            ? new S3Bench(plan, profiler, reporting::progress).run(stores)
+            : new GfsBench(plan, measured, profiler, reporting::progress).run();
     Map<String, Object> figures = plan.figures();
     figures.put("systems", versions);
     List<String> names = List.copyOf(systems);
     reporting.end(
-        NAME,
+        s3 ? NAME + "-s3" : NAME,
         stints.table(stints.works(), names) + profiler.report(),
         figures,
         stints.summary(names),
@@ -168,7 +190,15 @@ final class GfsCommand implements Callable<Integer> {
     return 0;
   }
 
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
   private void check() {
+    if (s3 && (isGiven("--works") || isGiven("--records") || isGiven("--appending"))) {
+      throw new ParameterException(
+          spec.commandLine(), "--s3 takes no --works, --records or --appending");
+    }
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
     reporting.within("--records", records, 1, MOST_RECORDS);
     reporting.within("--files", files, 1, MOST_FILES);
@@ -177,10 +207,11 @@ final class GfsCommand implements Callable<Integer> {
     reporting.within("--seconds", seconds, 0, Bounds.MAX_SECONDS);
     clients.forEach(count -> reporting.within("--clients", count, 1, MOST_CLIENTS));
     appending.forEach(count -> reporting.within("--appending", count, 1, MOST_APPENDING));
+    String known = s3 ? String.join(",", S3System.NAMES) : ALL_SYSTEMS;
     for (String system : systems) {
-      if (!List.of(ALL_SYSTEMS.split(",")).contains(system)) {
+      if (!List.of(known.split(",")).contains(system)) {
         throw new ParameterException(
-            spec.commandLine(), "--systems takes " + ALL_SYSTEMS + ", not " + system);
+            spec.commandLine(), "--systems takes " + known + ", not " + system);
       }
     }
   }

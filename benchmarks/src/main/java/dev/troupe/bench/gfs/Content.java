@@ -1,5 +1,7 @@
 package dev.troupe.bench.gfs;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 import java.util.zip.CRC32C;
@@ -9,7 +11,7 @@ import java.util.zip.CRC32C;
  *
  * @param length of them all
  */
-record Content(long length) {
+public record Content(long length) {
 
   /** No part that is asked for may go over the end of one. */
   static final int BLOCK = 1 << 20;
@@ -45,8 +47,16 @@ record Content(long length) {
     return new Part(POOL, start, (int) Math.min(size, length - from));
   }
 
+  /** Writes all bytes. */
+  public void writeTo(OutputStream out) throws IOException {
+    for (int i = 0; i < parts(BLOCK); i++) {
+      Part part = part(i, BLOCK);
+      out.write(part.array(), part.offset(), part.length());
+    }
+  }
+
   /** Of all bytes. */
-  long checksum() {
+  public long checksum() {
     return checksum(0, length);
   }
 

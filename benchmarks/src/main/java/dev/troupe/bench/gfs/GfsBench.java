@@ -2,6 +2,7 @@ package dev.troupe.bench.gfs;
 
 import dev.troupe.bench.drive.Turns;
 import dev.troupe.bench.profile.Profiler;
+import dev.troupe.bench.result.Measured;
 import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.Stints;
 import dev.troupe.bench.work.StopWatch;
@@ -70,7 +71,8 @@ public final class GfsBench {
     }
   }
 
-  private static String line(int run, FileSystems system, Work work, Stint stint) {
+  /** Reports one stint. */
+  public static String line(int run, Measured system, Work work, Stint stint) {
     return String.format(
         Locale.ROOT,
         "run %d, %s, %s: %,.0f %s/s",

@@ -38,7 +38,7 @@ public record GfsPlan(
     private static final int SMALLER = 8;
 
     /** What is done again and again to get warm. */
-    Amounts smaller() {
+    public Amounts smaller() {
       return new Amounts(
           Math.min(bytes, Math.max(Content.BLOCK, bytes / SMALLER)),
           Math.max(1, records / SMALLER),

@@ -49,21 +49,10 @@ record Round(GfsPlan plan, GfsPlan.Amounts amounts, MeasuredFiles files, Measure
       throws IOException, InterruptedException {
     if (plan.works().contains(kind)) {
       long least = kind.repeats() ? amounts.least().toNanos() : 0;
-      measurer.measure(work, latencies -> amount * repeat(doing, least, latencies));
+      measurer.measure(work, latencies -> amount * doing.repeat(least, latencies));
     } else if (!kind.repeats()) {
       doing.run(StopWatch.latencies());
     }
-  }
-
-  private static int repeat(StopWatch.Doing doing, long nanos, Histogram latencies)
-      throws IOException, InterruptedException {
-    long begin = System.nanoTime();
-    int times = 0;
-    do {
-      doing.run(latencies);
-      times++;
-    } while (System.nanoTime() - begin < nanos);
-    return times;
   }
 
   private void large(String prefix, int clients) throws IOException, InterruptedException {

@@ -9,7 +9,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /** Does several things that block at the same time. */
-final class Threads {
+public final class Threads {
 
   /** Kept between works, as libraries keep buffers for each thread. */
   private static final ExecutorService POOL =
@@ -21,14 +21,14 @@ final class Threads {
           });
 
   /** One of them. */
-  interface Task {
+  public interface Task {
     void run(int number) throws IOException, InterruptedException;
   }
 
   private Threads() {}
 
   /** Runs the task with each number below the count, and returns when all have ended. */
-  static void run(int count, Task task) throws IOException, InterruptedException {
+  public static void run(int count, Task task) throws IOException, InterruptedException {
     for (Future<?> ended :
         POOL.invokeAll(IntStream.range(0, count).mapToObj(i -> call(task, i)).toList())) {
       try {

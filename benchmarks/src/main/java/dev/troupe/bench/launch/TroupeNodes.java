@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Node JVMs, three by default, which our own command line starts, finds and ends. */
 public final class TroupeNodes {
@@ -56,26 +57,24 @@ public final class TroupeNodes {
     start(3);
   }
 
-  /** The same with another number of nodes. */
-  public void start(int nodes) throws IOException, InterruptedException {
+  /** The same with another number of nodes, and further options of {@code up}. */
+  public void start(int nodes, String... options) throws IOException, InterruptedException {
     Folders.empty(folder);
     // redis-benchmark ends at the first error, and a stall belongs among the latencies.
     Files.writeString(
         folder.resolve("troupe.conf"), "troupe.redis.request-timeout = 5 s\n" + settings);
-    up(PortRow.free(PORTS_OF_NODE * (nodes + 1)), nodes);
+    up(PortRow.free(PORTS_OF_NODE * (nodes + 1)), nodes, options);
     findProcesses();
   }
 
   /** Runs only {@code up}, on the folder as it is. */
-  public void up(int basePort, int nodes) throws IOException, InterruptedException {
+  public void up(int basePort, int nodes, String... options) throws IOException, InterruptedException {
     started = true;
-    troupe(
-        "up",
-        "--detach",
+    Stream<String> usual = Stream.of("--detach",
         "--base-port",
         Integer.toString(basePort),
         "--nodes",
-        Integer.toString(nodes));
+        Integer.toString(nodes)); troupe("up", Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
   }
 
   /** Starts those again that have ended; returns when they serve. */

@@ -30,6 +30,17 @@ public final class StopWatch {
      * @param latencies gets the microseconds of each request, from any thread
      */
     void run(Histogram latencies) throws IOException, InterruptedException;
+
+    /** Does it once, and again until the time is over. Returns how often. */
+    default int repeat(long nanos, Histogram latencies) throws IOException, InterruptedException {
+      long begin = System.nanoTime();
+      int times = 0;
+      do {
+        run(latencies);
+        times++;
+      } while (System.nanoTime() - begin < nanos);
+      return times;
+    }
   }
 
   /** A work whose amount is known only at its end. */

@@ -1,0 +1,30 @@
+package dev.troupe.bench.s3;
+
+import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.result.Measured;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** An object store on three servers of this machine. */
+public interface S3System extends Measured {
+  /** As on the command line. */
+  List<String> NAMES = List.of(TroupeS3.NAME, Minio.NAME, SeaweedFs.NAME);
+
+  /** One of {@link #NAMES}. The peers must be on the PATH. */
+  static S3System named(String name, Path launcher) throws IOException, InterruptedException {
+    return switch (name) {
+      case Minio.NAME -> new Minio(Servers.version("minio", "--version", "minio-server"));
+      case SeaweedFs.NAME -> new SeaweedFs(Servers.version("weed", "version", "seaweedfs"));
+      default -> new TroupeS3(launcher, TroupeNodes.version(launcher));
+    };
+  }
+
+  /** Starts its processes, and returns the port of S3, which need not answer yet. */
+  int start(Servers servers) throws IOException, InterruptedException;
+
+  @Override
+  default boolean linearizableReads() {
+    return true;
+  }
+}
