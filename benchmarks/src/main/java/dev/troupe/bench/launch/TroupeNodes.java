@@ -68,13 +68,17 @@ public final class TroupeNodes {
   }
 
   /** Runs only {@code up}, on the folder as it is. */
-  public void up(int basePort, int nodes, String... options) throws IOException, InterruptedException {
+  public void up(int basePort, int nodes, String... options)
+      throws IOException, InterruptedException {
     started = true;
-    Stream<String> usual = Stream.of("--detach",
-        "--base-port",
-        Integer.toString(basePort),
-        "--nodes",
-        Integer.toString(nodes)); troupe("up", Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
+    Stream<String> usual =
+        Stream.of(
+            "--detach",
+            "--base-port",
+            Integer.toString(basePort),
+            "--nodes",
+            Integer.toString(nodes));
+    troupe("up", Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
   }
 
   /** Starts those again that have ended; returns when they serve. */
