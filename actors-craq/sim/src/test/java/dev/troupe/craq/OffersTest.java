@@ -65,6 +65,7 @@ class OffersTest extends OneChain {
     offerAndLose();
     sim.node(head).restart();
     sim.runFor(Duration.ofMillis(200));
+    world.carries = sent -> true;
     Offer second = offers.get(1);
     assertThat(second.writes().get(0).number()).isEqualTo(log(1).last() + 1);
     world.call(

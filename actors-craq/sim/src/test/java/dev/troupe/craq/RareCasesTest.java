@@ -102,6 +102,19 @@ class RareCasesTest extends OneChain {
   }
 
   @Test
+  void aNewTailReadsWhatTheOldOneHasCommittedBeforeItHearsItsPredecessor() {
+    start("");
+    String middle = member(1);
+    world.carries = sent -> !(sent.message() instanceof Ack);
+    set(CLIENT, KEY, "1");
+    world.carries = sent -> !(sent.message() instanceof Ack || sent.message() instanceof Poll);
+    sim.node(member(2)).crash();
+    sim.runUntil(() -> world.replica(middle, 0).reader.isTail(), CraqWorld.LIMIT);
+
+    assertThat(get(middle, KEY)).isEqualTo("1");
+  }
+
+  @Test
   void aFullStoreIsCompactedOnceAndAgainAfterADelete() {
     start("");
     SimStore store = world.store(member(1));
