@@ -97,6 +97,22 @@ class EmbedTest {
   }
 
   @Test
+  void aWriteTellsOfItsCommitAndAReadOfNone() throws Exception {
+    ActorSystem<?> system = system("n1");
+    Map<String, String> members = Map.of("n1", system.address().toString());
+    Raft raft = Raft.get(system);
+    GroupClient orders = raft.start(new GroupSpec("orders", "n1", members, OrdersMachine::new));
+    raft.whenServing("orders", Duration.ofMinutes(1)).toCompletableFuture().join();
+    reply(orders, write("1=a lamp"));
+
+    var next = raft.nextCommit("orders");
+    reply(orders, new OrderCall(Call.Kind.READ, "1"));
+    assertThat(next).isNotDone();
+    reply(orders, write("2=a rug"));
+    assertThat(next).isDone();
+  }
+
+  @Test
   void aSnapshotHoldsALongOrder() throws IOException {
     String text = "ä".repeat(70_000);
     OrdersMachine machine = new OrdersMachine();
