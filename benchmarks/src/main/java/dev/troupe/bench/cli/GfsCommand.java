@@ -139,7 +139,7 @@ final class GfsCommand implements Callable<Integer> {
       names = "--s3",
       description =
           "Measure the S3 port instead, with large objects, objects of 16 KB and listings. The "
-              + "systems are troupe, minio and seaweedfs, the last two from the PATH.")
+              + "systems are troupe and seaweedfs, whose weed must be on the PATH.")
   private boolean s3;
 
   @Override

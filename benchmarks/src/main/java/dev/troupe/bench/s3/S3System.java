@@ -9,12 +9,12 @@ import java.util.List;
 /** An object store on three servers of this machine. */
 public interface S3System extends Measured {
   /** As on the command line. */
-  List<String> NAMES = List.of(TroupeS3.NAME, Minio.NAME, SeaweedFs.NAME);
+  List<String> NAMES = List.of(TroupeS3.NAME,  SeaweedFs.NAME);
 
-  /** One of {@link #NAMES}. The peers must be on the PATH. */
+  /** One of {@link #NAMES}. The peer must be on the PATH. */
   static S3System named(String name, Path launcher) throws IOException, InterruptedException {
     return switch (name) {
-      case Minio.NAME -> new Minio(Servers.version("minio", "--version", "minio-server"));
+      
       case SeaweedFs.NAME -> new SeaweedFs(Servers.version("weed", "version", "seaweedfs"));
       default -> new TroupeS3(launcher, TroupeNodes.version(launcher));
     };

@@ -1,2 +1,2 @@
-/** {@code troupe bench gfs --s3}: the S3 port beside MinIO and SeaweedFS. */
+/** {@code troupe bench gfs --s3}: the S3 port beside SeaweedFS. */
 package dev.troupe.bench.s3;
