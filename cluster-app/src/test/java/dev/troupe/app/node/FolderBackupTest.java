@@ -334,19 +334,22 @@ class FolderBackupTest {
     ObjectMetadata metadata = new ObjectMetadata("tag", Map.of("crc", "1"), Map.of("type", "text"));
     await(
         objects.put(
-            new ObjectKey("/a", "o/"), Condition.NONE, ByteString.emptyByteString(), metadata));
+            new ObjectKey("/live", "o/"), Condition.NONE, ByteString.emptyByteString(), metadata));
     StoredObject object =
         await(
             objects.put(
-                new ObjectKey("/a", "o/1"), Condition.NONE, ByteString.fromString("x"), metadata));
-    await(objects.copy(object, new ObjectKey("/a", "o/2"), Condition.NONE, ObjectMetadata.NONE));
+                new ObjectKey("/live", "o/1"),
+                Condition.NONE,
+                ByteString.fromString("x"),
+                metadata));
+    await(objects.copy(object, new ObjectKey("/live", "o/2"), Condition.NONE, ObjectMetadata.NONE));
     List<List<ByteString>> before = folders.stream().map(this::contents).toList();
     troupe(0, "backup --only gfs ~/bak");
     folders.forEach(folder -> await(gfs().deleteForGood(folder, true)));
 
     troupe(0, "restore ~/bak");
     assertThat(folders.stream().map(this::contents)).isEqualTo(before);
-    assertThat(await(objects.list(new ListQuery("/a", "o", "", "", 9, true))).objects())
+    assertThat(await(objects.list(new ListQuery("/live", "o", "", "", 9, true))).objects())
         .map(StoredObject::metadata)
         .containsExactly(metadata, metadata, ObjectMetadata.NONE);
     for (String copy : List.of("/a", "/b")) {
@@ -397,7 +400,7 @@ class FolderBackupTest {
     syncFs();
     assertThat(troupe(1, "backup --all ~/bak")).contains("troupe: frangipani:", "gfs: no snapshot");
     assertThat(troupe(0, "backup --list ~/bak"))
-        .contains("gfs 9 files; frangipani FAILED; store 1 keys; zookeeper 0 znodes");
+        .contains("gfs 11 files; frangipani FAILED; store 1 keys; zookeeper 0 znodes");
     assertThat(troupe(1, "restore --check ~/bak")).contains("its backup had failed");
     troupe(0, "restore ~/bak --path /live --to /again");
     assertThat(contents("/again")).isEqualTo(contents("/live"));
