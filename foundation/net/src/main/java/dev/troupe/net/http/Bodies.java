@@ -23,7 +23,13 @@ import org.apache.pekko.util.ByteString;
 /** Streams the bodies of requests and answers. */
 @InternalApi
 public final class Bodies {
-  private static final int SLICE = 64 << 10;
+  /** As much as Pekko writes to a socket at once. */
+  private static final int SLICE = 128 << 10;
+
+  /**
+   * Slices so near the end are half as long, since a stalled client holds them after the release.
+   */
+  private static final int TAIL = 4 * SLICE;
 
   private Bodies() {}
 
@@ -71,9 +77,11 @@ public final class Bodies {
       Source<ByteString, ?> bytes,
       Runnable released,
       ActorSystem<?> system) {
+    AtomicLong left = new AtomicLong(length);
     Source<ByteString, ?> sliced =
         bytes
-            .mapConcat(Bodies::slices)
+            .mapConcat(
+                piece -> slices(piece, left.addAndGet(-piece.size()) < TAIL ? SLICE / 2 : SLICE))
             .<ByteString>map(ByteString::compact)
             .watchTermination(
                 (none, end) ->
@@ -85,9 +93,9 @@ public final class Bodies {
   }
 
   /** Each stage on the way to the socket holds an element. Until compacted, it keeps its piece. */
-  private static List<ByteString> slices(ByteString piece) {
-    return IntStream.iterate(0, at -> at < piece.size(), at -> at + SLICE)
-        .mapToObj(at -> piece.slice(at, at + SLICE))
+  private static List<ByteString> slices(ByteString piece, int size) {
+    return IntStream.iterate(0, at -> at < piece.size(), at -> at + size)
+        .mapToObj(at -> piece.slice(at, at + size))
         .toList();
   }
 
