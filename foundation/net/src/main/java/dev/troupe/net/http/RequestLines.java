@@ -1,6 +1,7 @@
 package dev.troupe.net.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HexFormat;
 import java.util.List;
@@ -125,9 +126,14 @@ final class RequestLines {
     } else {
       return count;
     }
-    out.putBytes(line.toString().getBytes(ISO_8859_1));
+    out.putBytes(validUtf8(line.toString().getBytes(ISO_8859_1)));
     line.setLength(0);
     return count;
+  }
+
+  /** Pekko decodes without checking, so a letter in Latin-1 would swallow the end of its line. */
+  private static byte[] validUtf8(byte[] header) {
+    return new String(header, UTF_8).getBytes(UTF_8);
   }
 
   private void endHeader(String text) {
