@@ -21,6 +21,7 @@ import dev.troupe.gfs.s3.wire.S3Request;
 import dev.troupe.net.http.HttpConnection;
 import dev.troupe.net.http.HttpProtocol;
 import dev.troupe.net.users.Users;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.ParsingErrorHandler;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -31,15 +32,21 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /** Admits the requests of all connections, and hands each to its operation. */
 final class S3Protocol implements HttpProtocol {
-  private static final HttpHeader NO_SNIFFING =
-      RawHeader.create("X-Content-Type-Options", "nosniff");
+
+  /** All users' objects share one origin, so a stored page must run no scripts in it. */
+  private static final List<HttpHeader> FOR_BROWSERS =
+      List.of(
+          RawHeader.create("X-Content-Type-Options", "nosniff"),
+          RawHeader.create("Content-Security-Policy", "sandbox"));
 
   private final Storage storage;
+  private final HostNames hostNames;
   private final Users users;
   private final Authentication authentication;
 
-  S3Protocol(Storage storage) {
+  S3Protocol(Storage storage, HostNames hostNames) {
     this.storage = storage;
+    this.hostNames = hostNames;
     this.users = Users.get(storage.system());
     this.authentication = new Authentication(storage.system());
   }
@@ -47,11 +54,12 @@ final class S3Protocol implements HttpProtocol {
   @Override
   public CompletionStage<HttpResponse> answer(HttpRequest http, HttpConnection connection) {
     return completedFuture(http)
-        .thenApply(S3Request::of)
+        .thenAccept(hostNames::requireOwn)
+        .thenApply(own -> S3Request.of(http))
         .thenCompose(request -> admit(request, http.entity(), connection))
         .thenCompose(S3Protocol::serve)
         .exceptionally(failure -> S3Failure.of(failure).response())
-        .thenApply(response -> response.addHeader(NO_SNIFFING));
+        .thenApply(response -> response.addHeaders(FOR_BROWSERS));
   }
 
   private CompletionStage<Call> admit(

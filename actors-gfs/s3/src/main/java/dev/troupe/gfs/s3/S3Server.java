@@ -4,6 +4,7 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.s3.body.Documents;
 import dev.troupe.gfs.s3.multipart.UploadExpiry;
 import dev.troupe.gfs.s3.operations.Storage;
+import dev.troupe.gfs.s3.wire.Responses;
 import dev.troupe.gfs.s3.wire.S3Error;
 import dev.troupe.gfs.transfer.Transfers;
 import dev.troupe.net.http.HttpPort;
@@ -38,10 +39,12 @@ public final class S3Server implements AutoCloseable {
    */
   public static CompletionStage<S3Server> bind(
       ActorSystem<?> system, S3Settings settings, int number, Supplier<Gfs> gfs) {
+    var unused = Responses.contentType("a/b"); // fails now if Pekko HTTP has changed its class
     Transfers transfers = new Transfers(system, settings.transfers(), S3Error.SLOW_DOWN::because);
     Storage storage = new Storage(system, gfs, transfers, new Documents(system));
     UploadExpiry expiry = new UploadExpiry(storage, settings.uploadExpiry());
-    return HttpPort.bind(system, "S3", settings.http(), number, new S3Protocol(storage))
+    S3Protocol protocol = new S3Protocol(storage, new HostNames(settings, system));
+    return HttpPort.bind(system, "S3", settings.http(), number, protocol)
         .thenApply(port -> new S3Server(settings.http(), port, transfers, expiry.start()));
   }
 

@@ -6,11 +6,16 @@ import dev.troupe.gfs.transfer.TransferSettings;
 import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.http.HttpPortSettings;
 import java.time.Duration;
+import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
 
 /** {@code troupe.s3}, read once and checked; {@code reference.conf} says what each key means. */
 @InternalApi
-public record S3Settings(HttpPortSettings http, TransferSettings transfers, Duration uploadExpiry) {
+public record S3Settings(
+    HttpPortSettings http,
+    TransferSettings transfers,
+    Duration uploadExpiry,
+    List<String> hostNames) {
   public static final String SECTION = "troupe.s3";
 
   /** Throws a {@code ConfigException} that names a wrong key. */
@@ -20,10 +25,12 @@ public record S3Settings(HttpPortSettings http, TransferSettings transfers, Dura
         .demandBeyondLoopback(
             http.access().loginRequired() && http.isEncrypted(),
             "troupe.clients.login-required and troupe.clients.certificate");
+    CheckedConfig own = new CheckedConfig(application, SECTION);
     return new S3Settings(
         http,
         TransferSettings.of(application, SECTION),
-        new CheckedConfig(application, SECTION).duration("upload-expiry"));
+        own.duration("upload-expiry"),
+        own.config().getStringList(SECTION + ".host-names"));
   }
 
   /** For the port's own client of GFS. */

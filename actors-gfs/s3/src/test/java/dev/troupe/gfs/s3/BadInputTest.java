@@ -4,18 +4,15 @@ import static dev.troupe.gfs.s3.Ports.assertRefused;
 import static dev.troupe.gfs.s3.Ports.await;
 import static dev.troupe.gfs.s3.Ports.randomBytes;
 import static dev.troupe.gfs.s3.Ports.until;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.gfs.WriteOptions;
-import dev.troupe.gfs.s3.wire.Operation;
-import dev.troupe.gfs.s3.wire.S3Request;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
-import java.util.Map;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Tag;
@@ -87,9 +84,18 @@ class BadInputTest {
   }
 
   @Test
-  void aBucketInTheHostsNameIsNotTakenFromThePath() {
-    S3Request request = S3Request.parse("PUT", "/a/b", Map.of("host", "bucket.localhost:1"));
-    assertThatThrownBy(() -> Operation.of(request)).hasMessageContaining("path style");
+  void aHeaderInLatin1DoesNotSwallowTheNext() throws IOException {
+    ports.put("a", "old");
+    assertThat(putIfAbsent("a", "User-Agent: café")).contains("PreconditionFailed");
+    assertThat(putIfAbsent("b", "x-amz-meta-by: café")).contains("InvalidArgument");
+    assertThat(ports.keys()).containsExactly("a");
+  }
+
+  private String putIfAbsent(String key, String header) throws IOException {
+    Socket client = ports.connect(ports.endpoint().getPort(), head("PUT", key));
+    String rest = "\r\nIf-None-Match: *\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+    client.getOutputStream().write((header + rest).getBytes(ISO_8859_1));
+    return new String(client.getInputStream().readAllBytes(), ISO_8859_1);
   }
 
   @Test
@@ -97,6 +103,7 @@ class BadInputTest {
     assertThat(
             ports.raw("POST " + ports.path("?delete"), "<Delete><Object><Key/></Object></Delete>"))
         .contains("InvalidArgument");
+    ports.raw("DELETE " + ports.path("/"), "");
     assertThat(ports.keys()).isEmpty();
   }
 

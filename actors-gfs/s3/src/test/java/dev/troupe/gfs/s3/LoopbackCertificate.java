@@ -11,6 +11,8 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 
 /** A certificate for 127.0.0.1, which new clients in this JVM trust until it is closed. */
 final class LoopbackCertificate implements AutoCloseable {
@@ -24,8 +26,8 @@ final class LoopbackCertificate implements AutoCloseable {
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     List<String> command =
         new ArrayList<>(List.of(keytool, "-keystore", store.toString(), "-storepass", PASSWORD));
-    command.addAll(
-        List.of("-genkeypair -alias s3 -keyalg EC -dname CN=s3 -ext san=ip:127.0.0.1".split(" ")));
+    command.addAll(List.of("-genkeypair -alias s3 -keyalg EC -dname CN=s3".split(" ")));
+    command.addAll(List.of("-ext", "san=ip:127.0.0.1,dns:s3.test,dns:*.s3.test"));
     assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
     System.setProperty(TRUST, store.toString());
     System.setProperty(TRUST + "Password", PASSWORD);
@@ -51,5 +53,11 @@ final class LoopbackCertificate implements AutoCloseable {
   public void close() {
     System.clearProperty(TRUST);
     System.clearProperty(TRUST + "Password");
+  }
+
+  SSLSocketFactory sockets() throws GeneralSecurityException {
+    SSLContext trusting = SSLContext.getInstance("TLS");
+    trusting.init(null, null, null);
+    return trusting.getSocketFactory();
   }
 }

@@ -6,19 +6,27 @@ import static dev.troupe.gfs.s3.Ports.randomBytes;
 import static dev.troupe.gfs.s3.Ports.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.objects.ObjectStore;
 import dev.troupe.gfs.s3.multipart.UploadExpiry;
 import dev.troupe.gfs.s3.operations.Storage;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.commons.support.ReflectionSupport;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
@@ -203,5 +211,54 @@ class MultipartTest {
 
     ports.open("upload-expiry = 500ms");
     until(() -> await(ports.gfs().list("/.s3-uploads")).isEmpty());
+  }
+
+  @Test
+  void aCompletionThatLosesARaceIsJudgedAgain() {
+    start("a");
+    var repeated = completion(part(ports.s3, 1, 0, 10)).build();
+    overtakenBy(() -> part(ports.s3, 1, 0, 10)).completeMultipartUpload(repeated);
+
+    start("a");
+    var replaced = completion(part(ports.s3, 1, 10, 20)).build();
+    assertRefused(
+        "InvalidPart",
+        () -> overtakenBy(() -> part(ports.s3, 1, 20, 30)).completeMultipartUpload(replaced));
+
+    var aborted = completion(part(ports.s3, 1, 10, 20)).build();
+    Runnable abort =
+        () -> ports.s3.abortMultipartUpload(it -> it.bucket(ports.bucket).key("a").uploadId(id));
+    assertRefused("NoSuchUpload", () -> overtakenBy(abort).completeMultipartUpload(aborted));
+    assertThat(ports.bytes("a")).isEqualTo(Arrays.copyOf(DATA, 10));
+  }
+
+  /** A client of a port whose first join waits for the rival. */
+  private S3Client overtakenBy(Runnable rival) {
+    AtomicBoolean first = new AtomicBoolean(true);
+    Gfs gfs = ports.gfs();
+    ObjectStore objects =
+        proxy(
+            ObjectStore.class,
+            (self, method, arguments) ->
+                method.getName().equals("join") && first.getAndSet(false)
+                    ? CompletableFuture.runAsync(rival)
+                        .thenCompose(
+                            done ->
+                                (CompletionStage<?>)
+                                    ReflectionSupport.invokeMethod(
+                                        method, gfs.objects(), arguments))
+                    : method.invoke(gfs.objects(), arguments));
+    Gfs slow =
+        proxy(
+            Gfs.class,
+            (self, method, arguments) ->
+                method.getName().equals("objects") ? objects : method.invoke(gfs, arguments));
+    S3Settings settings = S3Settings.of(ports.system().settings().config());
+    S3Server port = ports.closing(await(S3Server.bind(ports.system(), settings, 0, () -> slow)));
+    return ports.client(port.endpoint(), "any");
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 }

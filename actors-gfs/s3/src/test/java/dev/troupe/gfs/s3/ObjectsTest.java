@@ -181,4 +181,17 @@ class ObjectsTest {
       return Optional.empty();
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"text/html", "csv", "image/*", "*/*", "multipart/mixed; boundary=a"})
+  void anyTypeComesBackAsItWasPutAndInASandbox(String type) throws IOException {
+    for (String body : List.of("", "a".repeat(70_000))) {
+      ports.raw("PUT " + ports.path("a"), body, "Content-Type: " + type);
+      for (String method : List.of("GET ", "HEAD ")) {
+        assertThat(ports.raw(method + ports.path("a"), "").lines())
+            .contains(
+                "HTTP/1.1 200 OK", "Content-Type: " + type, "Content-Security-Policy: sandbox");
+      }
+    }
+  }
 }

@@ -3,6 +3,7 @@ package dev.troupe.gfs.s3;
 import static dev.troupe.gfs.s3.Ports.assertRefused;
 import static dev.troupe.gfs.s3.Ports.randomBytes;
 import static dev.troupe.gfs.s3.Ports.until;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,10 +12,13 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import javax.net.SocketFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -193,6 +197,30 @@ class S3UsersTest {
       assertRefused(
           DENIED,
           () -> client.putObject(it -> it.bucket(bucket).key("a"), RequestBody.fromBytes(data)));
+    }
+  }
+
+  @Test
+  void aHostNameThatMayBeginWithABucketIsRefused(@TempDir Path folder) throws Exception {
+    LoopbackCertificate certificate = ports.closing(new LoopbackCertificate(folder));
+    int port = ports.open(certificate.settings() + ", host-names = [lb.test]").port();
+    SocketFactory tls = certificate.sockets();
+    for (String host : List.of("s3.test", "lb.test", "node", "[::1]:1", "S3.test.:1")) {
+      assertThat(getAs(host, tls, port)).contains("the request is not signed");
+    }
+    for (String host : List.of("b.s3.test", "b.lb.test:1", "b.node", "b.localhost")) {
+      assertThat(getAs(host, tls, port)).contains("NotImplemented", "path style");
+    }
+    assertThat(getAs("s3.test", SocketFactory.getDefault(), ports.endpoint().getPort()))
+        .contains("path style");
+  }
+
+  private static String getAs(String host, SocketFactory sockets, int port) throws IOException {
+    try (Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), port)) {
+      String request = "GET /a/b HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+      socket.setSoTimeout(60_000);
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
   }
 }

@@ -30,6 +30,9 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public final class Completion {
   private static final String SIZE = "x-amz-mp-object-size";
 
+  /** A part may be sent again, or the upload end, between the listing and the master's decision. */
+  private static final int ATTEMPTS = 5;
+
   private final Call call;
   private final S3Request request;
   private final Storage storage;
@@ -48,11 +51,20 @@ public final class Completion {
   }
 
   private CompletionStage<XmlWriter> complete(List<Listed> listed) {
+    return attempt(listed, ATTEMPTS)
+        .exceptionallyCompose(failure -> completedBefore(listed, S3Failure.of(failure)))
+        .thenApply(this::result);
+  }
+
+  private CompletionStage<StoredObject> attempt(List<Listed> listed, int attempts) {
+    if (attempts == 0) {
+      throw S3Error.SLOW_DOWN.because("the parts keep changing; try again");
+    }
     return Upload.of(call)
         .thenCompose(
             upload -> upload.allParts(storage).thenCompose(all -> join(upload, listed, all)))
-        .exceptionallyCompose(failure -> completedBefore(listed, S3Failure.of(failure)))
-        .thenApply(this::result);
+        .exceptionallyCompose(
+            S3Failure.recover(() -> attempt(listed, attempts - 1), S3Error.CONFLICT));
   }
 
   private CompletionStage<StoredObject> join(

@@ -47,6 +47,7 @@ public final class Metadata {
 
   private static final String USER = "x-amz-meta-";
   private static final int MOST_USER_BYTES = 2048;
+  private static final int REPLACEMENT_CHARACTER = 0xFFFD;
   private static final Pattern TOKEN = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
 
   /** Leaves room for what a completion adds, so that it is the upload's start that is refused. */
@@ -65,6 +66,9 @@ public final class Metadata {
     kept.remove(CONTENT_TYPE, DEFAULT_TYPE);
     kept.computeIfPresent("content-encoding", (name, value) -> withoutFraming(value));
     kept.remove("content-encoding", "");
+    if (kept.values().stream().anyMatch(value -> value.indexOf(REPLACEMENT_CHARACTER) >= 0)) {
+      throw S3Error.INVALID_ARGUMENT.because("a header of the object is neither ASCII nor UTF-8");
+    }
     requireAtMost(MOST_BYTES, bytesOf(kept), "object's headers");
     return kept;
   }

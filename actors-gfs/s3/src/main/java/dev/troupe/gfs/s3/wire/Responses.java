@@ -14,14 +14,15 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.http.scaladsl.model.MediaRange;
+import org.apache.pekko.http.scaladsl.model.MediaType;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import scala.Option;
 
 /** The forms of the port's answers. */
 @InternalApi
@@ -43,12 +44,24 @@ public final class Responses {
     return HttpResponse.create().withHeaders(all);
   }
 
-  /** A type that is sent as it was stored. Pekko would rewrite one that it has parsed. */
+  /**
+   * A type that is sent as it was stored. S3 takes any text, but Pekko drops a raw header of this
+   * name, and its factories refuse wildcards, multipart types and those without a slash.
+   */
   public static ContentType contentType(String text) {
-    String[] halves = bytewise(text).split("/", 2);
-    return halves.length == 2
-        ? MediaTypes.customBinary(halves[0], halves[1], false).toContentType()
-        : ContentTypes.APPLICATION_OCTET_STREAM;
+    return new Verbatim(bytewise(text)).toContentType();
+  }
+
+  private static final class Verbatim extends MediaType.Binary {
+    Verbatim(String text) {
+      super(text, "", "", new MediaType.Compressibility(false), Option.<String>empty().toList());
+    }
+
+    /** Java cannot inherit Scala's form of it. */
+    @Override
+    public MediaRange withQValue(double quality) {
+      return withQValue((float) quality);
+    }
   }
 
   /** Pekko reads headers as UTF-8, but sends only the low byte of each character. */

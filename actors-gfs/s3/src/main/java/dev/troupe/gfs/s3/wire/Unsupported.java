@@ -27,9 +27,6 @@ public final class Unsupported {
 
   static void refuse(S3Request request) {
     refuseVersion(request.text("versionId"));
-    if (request.header("host").orElse("").contains(".localhost:")) { // resolves without any DNS
-      throw feature("buckets in host names; switch on the client's path style");
-    }
     request
         .headers()
         .forEach(
