@@ -23,6 +23,7 @@ final class Head extends Forwarding {
   void onEntry() {
     sequencer.onEntry();
     super.onEntry();
+    onProgress(); // in a pause no new write would send on the recovered ones
   }
 
   @Override

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * way, and repeats each under its number until it has an answer or its time is over.
  */
 final class Route {
+  static final String ANSWER_LOST = "the answer was lost, and the item has changed since";
+
   private static final int WINDOW_BYTES = 1 << 20;
   private static final int MOST_DOUBLINGS = 2;
 
@@ -82,11 +84,20 @@ final class Route {
       call.attempts = 0;
       queued.addFirst(call);
     } else if (reply.answer() instanceof Forgotten) {
-      calls.giveUp(call, "the answer was lost, and the item has changed since");
+      onForgotten(call);
     } else {
       calls.complete(call, reply.answer());
     }
     fillWindow();
+  }
+
+  /** A plain read may run twice, so it is sent again under a new number. */
+  private void onForgotten(Call call) {
+    if (call.what instanceof Call.Change change && change.command().op() == Op.GET) {
+      queued.addFirst(call);
+    } else {
+      calls.giveUp(call, ANSWER_LOST);
+    }
   }
 
   boolean isIdle() {

@@ -61,10 +61,11 @@ public record ReadScaling(double readsPerSecond, double messagesPerRead) {
 
   /**
    * The ratio to the tail alone if no read met a dirty key and no write shared a message. A middle
-   * member then receives its share of the reads, and each write and its acknowledgement.
+   * member then receives its share of the reads, and each write's offer, confirmation and
+   * acknowledgement.
    */
   public static double idealRatio(int members, double writeShare) {
-    return 1 / ((1 - writeShare) / members + 2 * writeShare);
+    return 1 / ((1 - writeShare) / members + 3 * writeShare);
   }
 
   private static void cap(CraqWorld world) {

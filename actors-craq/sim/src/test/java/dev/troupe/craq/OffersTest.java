@@ -4,17 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.craq.CraqMessage.Offer;
 import dev.troupe.craq.CraqMessage.Request;
+import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.testkit.sim.SimSeeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import org.apache.pekko.actor.Cancellable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Members sync side by side, so a successor may have on disk what its predecessor has lost. */
 class OffersTest extends OneChain {
   private static final Duration SYNC = Duration.ofMillis(20);
   private static final Duration MOMENT = Duration.ofMillis(15);
+
+  private long highestRead;
 
   @Test
   void aWriteWaitsForOneSyncAndNotForThree() {
@@ -100,6 +110,78 @@ class OffersTest extends OneChain {
 
     world.carries = sent -> true;
     sim.runUntil(() -> !log(2).isInDoubt(), Duration.ofMillis(200));
+  }
+
+  @Test
+  void aHeadThatRestartsInAPauseSendsOnWhatItHasRecovered() {
+    start("troupe.craq.max-stall = 20s");
+    SimNode joiner = sim.node(member(2));
+    joiner.crash();
+    sim.runUntil(() -> world.chain(0).members().size() == 2, CraqWorld.LIMIT);
+    world.carries = sent -> !carriesWrites(sent);
+    var unused = world.on(CLIENT, craq -> craq.increment(KEY, 1));
+    joiner.restart();
+    sim.runUntil(() -> world.chain(0).paused(), CraqWorld.LIMIT);
+    restart(member(0));
+    world.carries = sent -> true;
+    sim.runUntil(() -> !world.chain(0).paused(), CraqWorld.LIMIT);
+
+    assertThat(world.chain(0).members()).hasSize(3);
+  }
+
+  /** Slow disks and restarts within the lease make members replace offered writes often. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  @Tag("slow")
+  void quickRestartsLoseNoWriteAndShowNoOldValue(long seed) {
+    start(seed, "");
+    sim.network()
+        .usual(
+            LinkProfile.between(Duration.ofNanos(100_000), Duration.ofMillis(2))
+                .withDrop(0.02)
+                .withDuplicate(0.03)
+                .withReorder(0.05));
+    Cancellable counting = count();
+    Cancellable reading = sim.every(Duration.ofMillis(5), this::readSomewhere);
+    for (int round = 0; round < 30; round++) {
+      crashSome();
+    }
+    world.awaitSettled();
+    reading.cancel();
+
+    assertCounted(counting);
+    assertAllRead(Integer.toString(begun));
+  }
+
+  static LongStream seeds() {
+    return SimSeeds.upTo(2);
+  }
+
+  private void crashSome() {
+    RandomGenerator random = sim.random();
+    List<SimNode> nodes = world.servers.stream().map(sim::node).toList();
+    for (SimNode node : nodes) {
+      node.disk().slow(Duration.ofMillis(1), Duration.ofMillis(random.nextBoolean() ? 2 : 30));
+      node.disk().losesAllUnsynced(random.nextBoolean());
+    }
+    sim.runFor(Duration.ofMillis(random.nextInt(5, 200)));
+    List<SimNode> crashed = nodes.stream().filter(any -> random.nextInt(3) == 0).toList();
+    crashed.forEach(SimNode::crash);
+    sim.runFor(Duration.ofMillis(random.nextInt(20) == 0 ? 500 : 1));
+    crashed.forEach(SimNode::restart);
+  }
+
+  private void readSomewhere() {
+    long least = Math.max(highestRead, counted.size());
+    var unused =
+        world
+            .on(sim.anyNode().name(), craq -> craq.get(KEY))
+            .thenAccept(
+                item -> {
+                  long read = item.isEmpty() ? -1 : Long.parseLong(text(item));
+                  world.require(read >= least, "no read goes back", read + " after " + least);
+                  highestRead = Math.max(highestRead, read);
+                });
   }
 
   private void startAtRest() {
