@@ -67,7 +67,8 @@ class UpgradeSoak {
     lead(2);
     upgrade(0);
     upgrade(1);
-    assertThat(commands.run("users", "add", "ann").err()).contains("n3 is not upgraded yet");
+    assertThat(commands.run("users", "add", "ann", "--admin").err())
+        .contains("n3 is not upgraded yet");
     lead(0);
     upgrade(2);
     moveRaftToArtery();
@@ -159,7 +160,7 @@ class UpgradeSoak {
     commands.run("gfs", "put", Files.writeString(folder.resolve("text"), "a b a\n"), "/text").ok();
     commands.run("mr", "wordcount", "/text", "/words").ok();
     oneTreeIsOnAllNodes();
-    commands.run("users", "add", "ann").ok();
+    commands.run("users", "add", "ann", "--admin").ok();
   }
 
   private void oneTreeIsOnAllNodes() throws Exception {
