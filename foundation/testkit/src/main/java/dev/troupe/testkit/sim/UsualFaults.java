@@ -21,21 +21,23 @@ public final class UsualFaults {
   private final Nemesis nemesis;
   private final Cancellable power;
 
-  private UsualFaults(Nemesis nemesis, Cancellable power) {
-    this.nemesis = nemesis;
-    this.power = power;
+  /** Cancelling a timer does not take back a turn that is due already. */
+  private boolean stopped;
+
+  private UsualFaults(Sim sim) {
+    this.nemesis = sim.nemesis(NEMESIS);
+    this.power = sim.events("power", Duration.ofSeconds(3), () -> mayFail(sim));
   }
 
   /** Begins with them. */
   public static UsualFaults begin(Sim sim) {
     sim.network().usual(LINKS);
-    return new UsualFaults(
-        sim.nemesis(NEMESIS), sim.events("power", Duration.ofSeconds(3), () -> mayFail(sim)));
+    return new UsualFaults(sim);
   }
 
   /** The power of all nodes; each comes back by itself. */
-  private static void mayFail(Sim sim) {
-    if (sim.random().nextInt(5) > 0) {
+  private void mayFail(Sim sim) {
+    if (stopped || sim.random().nextInt(5) > 0) {
       sim.trace("the power stays");
       return;
     }
@@ -47,6 +49,7 @@ public final class UsualFaults {
 
   /** Ends them and heals everything; messages are lost, doubled and reordered as before. */
   public void stop() {
+    stopped = true;
     power.cancel();
     nemesis.stop();
   }
