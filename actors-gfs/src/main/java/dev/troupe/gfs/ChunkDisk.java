@@ -199,7 +199,7 @@ final class ChunkDisk {
   }
 
   private void checkpoint() {
-    if (checkpointing || store.journalBytes() == 0) {
+    if (checkpointing || !store.needsCheckpoints()) {
       return;
     }
     checkpointing = true;

@@ -238,7 +238,10 @@ final class ReplicaCopy {
   }
 
   private StoredReplica adopt(StoredReplica older) throws IOException {
-    if (older != null && older.version() > version()) {
+    if (older == null) {
+      return disk.store.adoptAsFirst(target, version());
+    }
+    if (older.version() > version()) {
       disk.store.delete(target);
       throw new IOException("a log that can be read again tells of a higher version");
     }

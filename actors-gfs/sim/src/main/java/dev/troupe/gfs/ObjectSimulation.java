@@ -54,6 +54,10 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
 
   @Override
   public CountedReport run(long seed) {
+    return run(seed, FAULTS);
+  }
+
+  CountedReport run(long seed, Duration faulty) {
     try (GfsWorld world = new GfsWorld(seed, SERVERS, USERS, replay, SETTINGS)) {
       Sim sim = world.sim;
       if (trace != null) {
@@ -68,10 +72,9 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
         audit.ask(user -> user.gfs().mkdirs(path));
         buckets.add(new SimBucket(sim, calls, path));
       }
-      play(sim, calls, buckets);
+      play(sim, calls, buckets, faulty);
       calls.awaitAll();
       calls.judge();
-      audit.startAllAgain();
       audit.awaitReplicas();
       buckets.forEach(bucket -> bucket.readAll(auditor, audit));
       calls.judge();
@@ -79,7 +82,7 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
     }
   }
 
-  private static void play(Sim sim, ObjectCalls calls, List<SimBucket> buckets) {
+  private static void play(Sim sim, ObjectCalls calls, List<SimBucket> buckets, Duration faulty) {
     UsualFaults faults = UsualFaults.begin(sim);
     List<Cancellable> events = new ArrayList<>();
     events.add(
@@ -98,8 +101,9 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
                 }
               }));
     }
-    sim.runFor(FAULTS);
+    sim.runFor(faulty);
     faults.stop();
     events.forEach(Cancellable::cancel);
+    sim.runFor(PACE); // Calls that were due already begin before the audit.
   }
 }

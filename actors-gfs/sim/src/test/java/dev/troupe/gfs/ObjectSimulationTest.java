@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.testkit.sim.Counts;
+import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,13 @@ class ObjectSimulationTest {
   }
 
   @Test
-  void theFilesOfAFailedReplicaGoAtTheNextStart() {
+  void theFilesOfAFailedReplicaGoWithoutARestart() {
     assertThat(simulation.run(19).answered()).isPositive();
+  }
+
+  @Test
+  void aPowerFailureThatIsDueAsTheFaultsEndSparesTheAudit() {
+    assertThat(simulation.run(13, Duration.ofSeconds(3)).answered()).isPositive();
   }
 
   @Test

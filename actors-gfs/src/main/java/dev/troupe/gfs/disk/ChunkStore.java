@@ -31,6 +31,9 @@ public final class ChunkStore implements AutoCloseable {
   /** Handles of which a failed creation or adoption may have left files. */
   private final Set<Long> unfinished = ConcurrentHashMap.newKeySet();
 
+  private final Leftovers failedReplicas = new Leftovers(this::deleteUnfinished);
+  private final Leftovers failedCopies = new Leftovers(handle -> deleteDurably(copyFiles(handle)));
+
   /**
    * A store in which each change syncs the files of its replica.
    *
@@ -95,20 +98,36 @@ public final class ChunkStore implements AutoCloseable {
 
   /** Makes an empty replica, durably. */
   public StoredReplica create(long handle, long version) throws IOException {
-    if (!unfinished.add(handle) || journal.holds(handle)) {
-      makeWay(handle);
+    failedReplicas.spare(handle);
+    try {
+      if (!unfinished.add(handle) || journal.holds(handle)) {
+        makeWay(handle);
+      }
+      tornMarks.remove(handle);
+      StoredReplica made = make(new ReplicaFiles(this, handle), version);
+      unfinished.remove(handle);
+      return made;
+    } catch (IOException failed) {
+      failedReplicas.add(handle);
+      throw failed;
     }
-    tornMarks.remove(handle);
-    StoredReplica made = make(new ReplicaFiles(this, handle), version);
-    unfinished.remove(handle);
-    return made;
   }
 
   /** Begins a copy, which is no replica before it is {@link #adopt adopted}. */
   public StoredReplica beginCopy(long handle) throws IOException {
+    failedCopies.spare(handle);
+    try {
+      return make(copyFiles(handle), 0);
+    } catch (IOException failed) {
+      failedCopies.add(handle);
+      throw failed;
+    }
+  }
+
+  private ReplicaFiles copyFiles(long handle) {
     ReplicaFiles copy = new ReplicaFiles(this, handle);
     copy.copy = true;
-    return make(copy, 0);
+    return copy;
   }
 
   private static StoredReplica make(ReplicaFiles replica, long version) throws IOException {
@@ -118,7 +137,28 @@ public final class ChunkStore implements AutoCloseable {
 
   /** Makes a copy the replica of its chunk, durably and in the place of an older one. */
   public StoredReplica adopt(StoredReplica copy, long version) throws IOException {
-    copy.takeVersion(version);
+    failedReplicas.spare(copy.handle());
+    try {
+      copy.takeVersion(version);
+      return rename(copy);
+    } catch (IOException failed) {
+      failedCopies.add(copy.handle());
+      throw failed;
+    }
+  }
+
+  /** The same where there is no older one, so that a failure need leave no files. */
+  @InternalApi
+  public StoredReplica adoptAsFirst(StoredReplica copy, long version) throws IOException {
+    try {
+      return adopt(copy, version);
+    } catch (IOException failed) {
+      failedReplicas.add(copy.handle());
+      throw failed;
+    }
+  }
+
+  private StoredReplica rename(StoredReplica copy) throws IOException {
     unfinished.add(copy.handle());
     if (journal.holds(copy.handle())) {
       makeWay(copy.handle());
@@ -140,9 +180,21 @@ public final class ChunkStore implements AutoCloseable {
     journal.forget(handle);
   }
 
+  private void deleteUnfinished(long handle) throws IOException {
+    makeWay(handle);
+    unfinished.remove(handle);
+  }
+
   /** Removes a replica, durably, or a copy that is not needed. */
   public void delete(StoredReplica replica) throws IOException {
-    deleteDurably(replica.files);
+    try {
+      deleteDurably(replica.files);
+    } catch (IOException failed) {
+      if (replica.files.copy) {
+        failedCopies.add(replica.handle());
+      }
+      throw failed;
+    }
     try {
       if (!replica.files.copy) {
         journal.forget(replica.handle());
@@ -169,13 +221,22 @@ public final class ChunkStore implements AutoCloseable {
   }
 
   /**
-   * Makes room in the journal if that is due; one call at a time.
+   * Deletes the {@code Leftovers}, and makes room in the journal if that is due; one call at a
+   * time.
    *
    * @param nanos the monotonic time
    */
   @InternalApi
   public void checkpoint(long nanos) throws IOException {
+    failedCopies.deleteAll();
+    failedReplicas.deleteAll();
     journal.checkpoint(nanos);
+  }
+
+  /** Whether {@link #checkpoint} has work, now or later; does not block. */
+  @InternalApi
+  public boolean needsCheckpoints() {
+    return journal.bytes() > 0 || !failedReplicas.isEmpty() || !failedCopies.isEmpty();
   }
 
   /** The size of the journal; does not block. */

@@ -233,7 +233,11 @@ class PowerFailureTest {
     StoredReplica copy = store.beginCopy(handle);
     copy.append(piece(bytes));
     chunk.mayBeDamaged = true;
-    change(handle, State.of(version, bytes), () -> store.adopt(copy, version));
+    change(
+        handle,
+        State.of(version, bytes),
+        () ->
+            chunk.replica == null ? store.adoptAsFirst(copy, version) : store.adopt(copy, version));
     chunk.mayBeTorn = false;
   }
 
