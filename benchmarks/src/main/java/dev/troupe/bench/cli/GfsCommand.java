@@ -139,13 +139,14 @@ final class GfsCommand implements Callable<Integer> {
       names = "--s3",
       description =
           "Measure the S3 port instead, with large objects, objects of 16 KB and listings. The "
-              + "systems are troupe and seaweedfs, whose weed must be on the PATH.")
+              + "systems are troupe and seaweedfs, whose weed must be on the PATH. There is also "
+              + "troupe-flush, which does not sync the bytes.")
   private boolean s3;
 
   @Override
   public Integer call() throws Exception {
     if (s3 && !isGiven("--systems")) {
-      systems = new LinkedHashSet<>(S3System.NAMES);
+      systems = new LinkedHashSet<>(S3System.USUAL);
     }
     check();
     GfsPlan plan =

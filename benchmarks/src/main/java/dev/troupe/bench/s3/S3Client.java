@@ -100,7 +100,7 @@ record S3Client(int port) {
     return texts;
   }
 
-  static String text(HttpURLConnection http) throws IOException {
+  private static String text(HttpURLConnection http) throws IOException {
     try (InputStream in = body(http)) {
       return new String(in.readAllBytes(), UTF_8);
     }
@@ -116,8 +116,7 @@ record S3Client(int port) {
     }
   }
 
-  /** A request without a signature. */
-  HttpURLConnection connect(String method, String target) throws IOException {
+  private HttpURLConnection connect(String method, String target) throws IOException {
     HttpURLConnection http =
         (HttpURLConnection)
             URI.create("http://" + HOST + ":" + port + target)

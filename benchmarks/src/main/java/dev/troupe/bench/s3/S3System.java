@@ -9,13 +9,16 @@ import java.util.List;
 /** An object store on three servers of this machine. */
 public interface S3System extends Measured {
   /** As on the command line. */
-  List<String> NAMES = List.of(TroupeS3.NAME, SeaweedFs.NAME);
+  List<String> NAMES = List.of(TroupeS3.NAME, SeaweedFs.NAME, TroupeS3.FLUSH);
+
+  /** Those that are measured unless others are named. */
+  List<String> USUAL = List.of(TroupeS3.NAME, SeaweedFs.NAME);
 
   /** One of {@link #NAMES}. The peer must be on the PATH. */
   static S3System named(String name, Path launcher) throws IOException, InterruptedException {
     return switch (name) {
       case SeaweedFs.NAME -> new SeaweedFs(Servers.version("weed", "version", "seaweedfs"));
-      default -> new TroupeS3(launcher, TroupeNodes.version(launcher));
+      default -> new TroupeS3(name, launcher, TroupeNodes.version(launcher));
     };
   }
 

@@ -2,12 +2,13 @@ package dev.troupe.bench.s3;
 
 import dev.troupe.bench.launch.PortRow;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** SeaweedFS, whose design is the closest to ours. */
+/**
+ * SeaweedFS, whose design is the closest to ours. Its S3 gateway writes straight to the volume
+ * servers, and in 4.18 ignores the filer's rule {@code fsync}.
+ */
 record SeaweedFs(String version) implements S3System {
   static final String NAME = "seaweedfs";
 
@@ -18,7 +19,7 @@ record SeaweedFs(String version) implements S3System {
 
   @Override
   public String setup() {
-    return "three volume servers with a replica each, and fsync asked for; one master and one filer,"
+    return "three volume servers with a replica each, which do not sync; one master and one filer,"
         + " which neither replicates nor syncs the names";
   }
 
@@ -48,7 +49,6 @@ record SeaweedFs(String version) implements S3System {
               + (master + 1)
               + ports("", s3 + 2 * i));
     }
-    servers.await(() -> askForSyncs(filer));
     return s3;
   }
 
@@ -63,13 +63,5 @@ record SeaweedFs(String version) implements S3System {
         name,
         List.of(command.split(" ", -1)),
         Map.of("AWS_ACCESS_KEY_ID", S3Client.KEY, "AWS_SECRET_ACCESS_KEY", S3Client.SECRET));
-  }
-
-  private static void askForSyncs(int filer) throws IOException {
-    HttpURLConnection http = new S3Client(filer).connect("PUT", "/etc/seaweedfs/filer.conf");
-    http.setDoOutput(true);
-    String rules = "{\"locations\": [{\"locationPrefix\": \"/buckets/\", \"fsync\": true}]}";
-    http.getOutputStream().write(rules.getBytes(StandardCharsets.UTF_8));
-    S3Client.text(http);
   }
 }
