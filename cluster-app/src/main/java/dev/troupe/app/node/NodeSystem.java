@@ -62,6 +62,7 @@ public final class NodeSystem {
   static NodeSystem start(
       Config config, NodeSettings settings, int generation, NodeServices.Factory factory)
       throws Exception {
+    UserPeers.markIfJournalIsNew(settings.data());
     ActorSystem<NodeGuardian.Command> system =
         ActorSystem.create(NodeGuardian.create(), NodeSettings.SYSTEM, config);
     NodeMetrics metrics = new NodeMetrics();

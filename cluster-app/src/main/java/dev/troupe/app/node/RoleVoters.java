@@ -76,12 +76,9 @@ public record RoleVoters(String group, String role) {
     } else {
       List<RaftStatus> groups = raft.status(STORE_RECOVERY).toCompletableFuture().join();
       voters.putAll(
-          founders(
-              node,
-              RoleGroup.find(groups, ClusterView.STORE)
-                  .filter(store -> !store.hasUnknownStorage()) // it may be replaying old members
-                  .map(RaftStatus::configuration)
-                  .orElse(Configuration.NONE)));
+          RoleGroup.find(groups, ClusterView.STORE)
+              .map(store -> founders(node, store))
+              .orElseGet(() -> founders(node, Configuration.NONE)));
       try {
         if (!voters.isEmpty()) {
           Disk.replace(file, Json.MAPPER.writeValueAsString(voters) + "\n");
@@ -100,6 +97,19 @@ public record RoleVoters(String group, String role) {
 
   Path file(NodeSettings node) {
     return node.data().resolve(group + ".founders");
+  }
+
+  /**
+   * On a new disk the store may be replaying old members, and the settings may be old too. With the
+   * voters of only one of them, this node could found a second group alone.
+   */
+  SortedMap<String, String> founders(NodeSettings node, RaftStatus store) {
+    SortedMap<String, String> voters = founders(node, store.configuration());
+    if (store.hasUnknownStorage()) {
+      voters.remove(node.name()); // its settings say whether it joins
+      voters.putAll(founders(node, Configuration.NONE));
+    }
+    return voters;
   }
 
   SortedMap<String, String> founders(NodeSettings node, Configuration store) {

@@ -13,7 +13,8 @@
  *   <li>{@code store.revision-N} and {@code zookeeper.longWrites} mark that all members understand
  *       newer commands, or writes of over 1 MiB.
  *   <li>{@code craq.secret}, {@code aurora.secret} and {@code vm.secret} admit commands.
- *   <li>{@code node.user} has the login of local commands.
+ *   <li>{@code node.user} has the login of local commands. {@code users.new-journal} marks a
+ *       journal that may be younger than the first user.
  *   <li>A voter has {@code voter-id}, by which other nodes recognise their cluster, and {@code
  *       non-voters.json}, which lists those that hold data or were removed.
  *   <li>A node without a vote has the voters' addresses in {@code voters}, their ids in {@code

@@ -1,6 +1,7 @@
 package dev.troupe.app.s3;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.ops.ServiceSpec;
@@ -29,9 +30,16 @@ import org.apache.pekko.annotation.InternalApi;
     rights = ServiceSpec.Rights.NONE)
 public final class S3Service implements DeclaredService {
 
+  /** With {@code tls} the data port keeps local accounts from the files, and so must this one. */
   @Override
   public void check(Config config) {
-    S3Settings.of(config);
+    if (!S3Settings.of(config).http().access().loginRequired()
+        && !config.getString("troupe.node.tls.certificate").isEmpty()
+        && config.getStringList("pekko.cluster.roles").contains(name())) {
+      throw new ConfigException.BadValue(
+          "troupe.clients.login-required",
+          "must be on for a node with tls and the role s3, or every local account could use all files");
+    }
   }
 
   @Override

@@ -68,7 +68,9 @@ final class UserDiscovery {
       // The first user may have come while the node was down.
       boolean serves = !stored.list().isBlank() && !stored.list().open();
       return new UserFollower(context, timers, setup, journal, stored, stored.list()).start(serves);
-    } else if (stored.equals(Copy.NO_USERS) && !host.mayHaveBeenLeftOut()) {
+    }
+    boolean hadNoUsers = stored.equals(Copy.NO_USERS) || host.predatesUsers();
+    if (hadNoUsers && !host.mayHaveBeenLeftOut()) {
       return withoutUsers();
     }
     timers.startTimerWithFixedDelay(Tick.INSTANCE, INQUIRE_AGAIN);

@@ -17,6 +17,9 @@ public interface UserHost {
   /** Whether the first user may have been added without this node. */
   boolean mayHaveBeenLeftOut();
 
+  /** Whether a release without users created its journal, so that no copy can have been lost. */
+  boolean predatesUsers();
+
   /** The nodes that it asks. A voter is among them itself. */
   SortedSet<String> voters();
 

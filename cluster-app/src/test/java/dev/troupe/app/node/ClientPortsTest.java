@@ -15,6 +15,7 @@ import dev.troupe.app.zk.ZkClients;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.session.WriteGuard;
+import dev.troupe.net.users.Users;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -46,8 +48,11 @@ import org.apache.zookeeper.data.ACL;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +61,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The contract of all declared ports. Two more addresses of loopback stand for other machines. */
 @Tag("slow")
 @Timeout(300)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClientPortsTest {
   private static final Path PEM =
       Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();
@@ -342,6 +348,20 @@ class ClientPortsTest {
     }
   }
 
+  /** Runs last, since the node does not get its list back. The HTTP ports answer after 10 s. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void noPortServesWhileTheListOfUsersIsUnknown() {
+    Users.get(node.system(0)).update(List.of(), false);
+    each(
+        declared().stream().collect(Collectors.toMap(DeclaredPort::name, port -> port)),
+        port -> {
+          boolean http = waiting().anyMatch(port::equals);
+          Probe probe = new Probe(Probe.of(port).request(), http ? "HTTP/1.1 503" : "");
+          assertThat(answers(port, probe, HERE, http)).isEqualTo(http);
+        });
+  }
+
   private static String add(String... words) {
     String[] command =
         Stream.concat(Stream.of("users", "add"), Stream.of(words)).toArray(String[]::new);
@@ -359,7 +379,7 @@ class ClientPortsTest {
   }
 
   /** All at once, because each failed login is slowed. */
-  private static void each(Map<String, Client> clients, ThrowingConsumer<Client> work) {
+  private static <T> void each(Map<String, T> clients, ThrowingConsumer<T> work) {
     Map<String, Future<?>> running = new TreeMap<>();
     clients.forEach(
         (name, client) ->

@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.cli.TroupeCommand;
@@ -87,6 +88,21 @@ class InitTest {
                   assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                       .endsWith("------"));
     }
+  }
+
+  @Test
+  void aNodeWithTlsOpensS3OnlyWithLogins() throws IOException {
+    init(0, "192.0.2.1 --with s3");
+    Path file = top.resolve("n1/node.conf");
+    Files.writeString(top.resolve("password"), "secret");
+    String open =
+        Files.readString(file)
+            + "troupe.clients { host = \"\", login-required = off }\n"
+            + "troupe.node.redis-password-file = \"%s\"\n".formatted(top.resolve("password"));
+    Files.writeString(file, open);
+    assertThatThrownBy(() -> node("n1")).hasMessageContaining("with tls and the role s3");
+    Files.writeString(file, open + "troupe.node.with = []");
+    assertThat(node("n1").roles()).doesNotContain("s3");
   }
 
   @Test

@@ -67,6 +67,21 @@ class RoleVotersTest {
   }
 
   @Test
+  void aNodeOnANewDiskFoundsNoGroupAloneIfItsLogOrItsSettingsNameOthers() {
+    assertThat(RoleVoters.USERS.founders(n1(""), catchingUp(1))).containsOnlyKeys("n1", "n2", "n3");
+    NodeSettings only = n1("troupe.node.members { n2.roles = [store], n3.roles = [store] }");
+    assertThat(RoleVoters.MASTERS.founders(only, catchingUp(1, 2, 3, 4)))
+        .containsOnlyKeys("n1", "n4");
+    assertThat(RoleVoters.USERS.founders(n1("troupe.node.joins = on"), catchingUp(1, 2, 3)))
+        .containsOnlyKeys("n2", "n3");
+  }
+
+  private static RaftStatus catchingUp(Integer... nodes) {
+    return new RaftStatus(
+        "g", "n1", RoleName.LEARNER, 1, Optional.of("n2"), 1, 1, 1, 0, voters(nodes));
+  }
+
+  @Test
   void theGroupFollowsTheStoreAsItsLeaderKnowsIt() {
     assertThat(next("", ledBy("n1", voters(1, 2, 4)), true, "store", "gfs"))
         .contains(voters(1, 2, 4));

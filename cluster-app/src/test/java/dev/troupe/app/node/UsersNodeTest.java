@@ -141,8 +141,11 @@ class UsersNodeTest {
     assertThat(users(1).byToken(ann.secret())).isPresent();
 
     nodes.stop();
+    Path upgraded = nodes.places().get(1).data().resolve("users.new-journal");
+    Files.delete(upgraded);
     nodes.start(1);
     await(() -> users(1).byToken(ann.secret()).isPresent());
+    assertThat(upgraded).as("the mark beside an existing journal").doesNotExist();
     nodes.stop(1);
     lose(0, "journal", "snapshots");
     nodes.start(0);

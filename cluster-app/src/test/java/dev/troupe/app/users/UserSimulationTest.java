@@ -23,6 +23,13 @@ class UserSimulationTest {
   }
 
   @Test
+  void onlyAnUpgradedVoterServesWithoutAskingAnother() {
+    assertThat(UserWorld.firstStartAlone("n1", true)).contains(UserList.NONE);
+    assertThat(UserWorld.firstStartAlone("n1", false)).isEmpty();
+    assertThat(UserWorld.firstStartAlone("w1", true)).isEmpty();
+  }
+
+  @Test
   @Tag("soak")
   void manySeeds() {
     SimSeeds.upTo(40).forEach(UserWorld::play);

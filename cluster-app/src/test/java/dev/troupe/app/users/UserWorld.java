@@ -84,10 +84,17 @@ final class UserWorld {
   private final Map<String, Set<String>> due = new TreeMap<>();
 
   private final Set<String> acknowledged = new TreeSet<>();
+
+  /** The nodes whose disks are from a release without users. */
+  private final Set<String> upgraded = new TreeSet<>();
+
   private int calls;
 
-  private UserWorld(Sim sim) {
+  private UserWorld(Sim sim, boolean isUpgrade) {
     this.sim = sim;
+    if (isUpgrade) {
+      upgraded.addAll(NODES);
+    }
     for (String node : NODES) {
       due.put(node, new TreeSet<>());
       sim.node(node, world -> Behaviors.setup(context -> new Host(world, context).start()));
@@ -96,11 +103,21 @@ final class UserWorld {
 
   static void play(long seed) {
     try (Sim sim = Sim.seeded(seed, SETTINGS)) {
-      UserWorld world = new UserWorld(sim);
+      UserWorld world = new UserWorld(sim, seed % 2 == 0);
       world.idleWithoutUsers();
       world.addFirstUser();
       world.raceUnderFaults();
       world.restartAlone();
+    }
+  }
+
+  /** The list at the ports of a node that starts for the first time, and reaches no other. */
+  static Optional<UserList> firstStartAlone(String node, boolean isUpgrade) {
+    try (Sim sim = Sim.seeded(1, SETTINGS)) {
+      UserWorld world = new UserWorld(sim, isUpgrade);
+      sim.nodes().stream().filter(it -> !it.name().equals(node)).forEach(SimNode::crash);
+      sim.runFor(ofSeconds(3));
+      return world.hosts.get(node).shown;
     }
   }
 
@@ -168,6 +185,7 @@ final class UserWorld {
   }
 
   private void wipe(String node) {
+    upgraded.remove(node);
     sim.node(node).replaceDisk();
     due.get(node).addAll(acknowledged);
     sim.node(node).restart();
@@ -309,6 +327,11 @@ final class UserWorld {
     @Override
     public boolean mayHaveBeenLeftOut() {
       return !votes();
+    }
+
+    @Override
+    public boolean predatesUsers() {
+      return upgraded.contains(self());
     }
 
     @Override
