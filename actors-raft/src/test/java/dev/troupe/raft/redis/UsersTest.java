@@ -96,7 +96,7 @@ class UsersTest {
       redis.users.update(List.of(), false);
       try (RawClient early = new RawClient(redis.openSlotsPort()).commands("PING");
           RawClient atOpenPort = redis.connect()) {
-        assertThat(atOpenPort.ask("PING")).startsWith("-NOAUTH");
+        assertThat(atOpenPort.isClosed()).isTrue();
         redis.users.update(List.of());
         assertThat(early.reply()).isEqualTo("+PONG");
       }

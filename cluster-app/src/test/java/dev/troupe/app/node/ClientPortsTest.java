@@ -192,7 +192,10 @@ class ClientPortsTest {
     try {
       // The count is not exact, since the port's threads admit and release clients in any order.
       while (idle.size() < 2 * MOST_CONNECTIONS && answers(port, Probe.of(port), HERE, false)) {
-        idle.add(new Socket(InetAddress.getLoopbackAddress(), number(port)));
+        // Few probes, because each may be a failed login, which slows the next.
+        for (int i = 0; i < MOST_CONNECTIONS / 4; i++) {
+          idle.add(new Socket(InetAddress.getLoopbackAddress(), number(port)));
+        }
       }
       assertThat(idle).hasSizeBetween(1, 2 * MOST_CONNECTIONS - 1);
     } finally {
