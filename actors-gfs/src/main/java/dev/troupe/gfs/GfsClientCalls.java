@@ -50,7 +50,7 @@ final class GfsClientCalls {
 
   private long lastId;
 
-  /** Registers the actor under a name that no other has, or will have. */
+  /** Registers the actor under a name that no other has, unless it is a {@link SharedName}. */
   GfsClientCalls(
       GfsClientWorld world,
       ActorContext<GfsClient.Command> context,
@@ -58,7 +58,7 @@ final class GfsClientCalls {
     this.world = world;
     this.timers = timers;
     String name =
-        Bundles.CLIENT
+        (world.random() instanceof SharedName ? SharedName.PREFIX : Bundles.CLIENT)
             + "%016x%016x".formatted(world.random().nextLong(), world.random().nextLong());
     this.self =
         world

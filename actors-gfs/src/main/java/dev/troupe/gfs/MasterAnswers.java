@@ -30,7 +30,7 @@ final class MasterAnswers {
   static final MasterAnswers EMPTY = new MasterAnswers(TreePMap.empty(), AmortizedPQueue.empty());
 
   /**
-   * Names a request for ever. A client's random name is unique without its node, so a request that
+   * Names a request for ever. A {@link SharedName} counts without its node, so a request that
    * another process repeats under that name gets the first answer.
    */
   record Key(String node, String actor, long id) implements Comparable<Key>, KryoMessage {
@@ -45,7 +45,7 @@ final class MasterAnswers {
         return Long.compare(id, other.id);
       }
       int byActor = actor.compareTo(other.actor);
-      return byActor != 0 || actor.startsWith(Bundles.CLIENT)
+      return byActor != 0 || actor.startsWith(SharedName.PREFIX)
           ? byActor
           : node.compareTo(other.node);
     }

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -44,6 +46,19 @@ class RepeatedChangeTest {
     }
   }
 
+  @Test
+  void clientsThatOnlyHaveEqualSeedsGetTheirOwnAnswers() {
+    List<String> nodes = List.of("one", "other");
+    try (GfsWorld world = new GfsWorld(1, 3, nodes, "run this test again")) {
+      for (String node : nodes) {
+        Audit program = new Audit(world, world.sim.node(node));
+        program.ask(user -> client(user, new SplittableRandom(42)).mkdirs("/" + node));
+        List<FileStatus> folders = program.ask(user -> user.gfs().list("/"));
+        assertThat(folders).extracting(FileStatus::path).contains("/" + node);
+      }
+    }
+  }
+
   /** The command's request must succeed. The node's may be held up until a later change. */
   private static <T> void twice(
       GfsWorld world, Audit command, Function<Gfs, CompletionStage<T>> change) {
@@ -57,7 +72,7 @@ class RepeatedChangeTest {
     GfsWorld.on(
         sim.node("node"),
         user -> {
-          var unused = change.apply(client(user, ticket));
+          var unused = change.apply(client(user, new SharedName(ticket)));
         });
     sim.runFor(Duration.ofMillis(sim.random().nextInt(1, 20)));
     switch (sim.random().nextInt(6)) {
@@ -68,16 +83,16 @@ class RepeatedChangeTest {
       }
       default -> {}
     }
-    command.ask(user -> change.apply(client(user, ticket)));
+    command.ask(user -> change.apply(client(user, new SharedName(ticket))));
   }
 
-  private static Gfs client(GfsWorld.User user, long ticket) {
+  private static Gfs client(GfsWorld.User user, RandomGenerator random) {
     return Gfs.connect(
         user.system(),
         new GfsClientWorld(
             user.network(),
             user.network(),
-            new SplittableRandom(ticket),
+            random,
             ClientSettings.of(user.system().settings().config()),
             List.of(SimulatedNetwork.address(GfsWorld.MASTER, GfsActors.MASTER))));
   }

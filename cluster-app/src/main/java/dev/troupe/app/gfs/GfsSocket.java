@@ -4,10 +4,10 @@ import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.socket.Call;
 import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.SharedName;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -69,7 +69,7 @@ final class GfsSocket {
 
   /** Cancelling the stage ends the repeating of the request. */
   static CompletionStage<?> changeOnce(Call call, Function<RandomGenerator, Gfs> connect) {
-    Gfs client = connect.apply(new SplittableRandom(call.ticket()));
+    Gfs client = connect.apply(new SharedName(call.ticket()));
     CompletableFuture<?> result = ((CompletionStage<?>) call.on(client)).toCompletableFuture();
     var unused = result.whenComplete((value, failure) -> client.close());
     return result;
