@@ -194,6 +194,12 @@ public interface Gfs extends AutoCloseable {
     return locations(path).thenApply(all -> all.stream().skip(first).limit(most).toList());
   }
 
+  /** As {@link #locations(String)}, but each chunk's nodes begin with the one that cached it. */
+  @InternalApi
+  default CompletionStage<List<FileChunk>> locationsPrimaryFirst(String path) {
+    return locations(path);
+  }
+
   /** The version of each chunk (§4.5). */
   @InternalApi
   default CompletionStage<List<Long>> versions(FileStatus file) {

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -137,6 +138,11 @@ final class GfsClientStreams extends GfsClientNames {
     if (first < 0 || most < 1) {
       throw new IllegalArgumentException("first must be at least 0, and most at least 1");
     }
+    return locations(path, first, most, ReadRules::holders);
+  }
+
+  private CompletionStage<List<FileChunk>> locations(
+      String path, int first, int most, Function<ChunkPlace, List<String>> nodes) {
     return stat(path)
         .thenApply(
             file -> {
@@ -151,8 +157,13 @@ final class GfsClientStreams extends GfsClientNames {
                     .mapAsync(1, from -> places(path, file, from))
                     .mapConcat(places -> places.chunks())
                     .take(most)
-                    .mapAsync(1, place -> chunk(path, file, place))
+                    .mapAsync(1, place -> chunk(path, file, place, nodes.apply(place)))
                     .runWith(Sink.seq(), system));
+  }
+
+  @Override
+  public CompletionStage<List<FileChunk>> locationsPrimaryFirst(String path) {
+    return locations(path, 0, Integer.MAX_VALUE, ReadRules::holdersPrimaryFirst);
   }
 
   @Override
@@ -170,10 +181,9 @@ final class GfsClientStreams extends GfsClientNames {
         .thenApply(answer -> (GfsMessage.Places) answer);
   }
 
-  private CompletionStage<FileChunk> chunk(String path, FileStatus file, ChunkPlace place) {
+  private CompletionStage<FileChunk> chunk(
+      String path, FileStatus file, ChunkPlace place, List<String> nodes) {
     long offset = place.index() * file.chunkSize();
-    List<Address> good = place.lost() ? List.of() : place.replicas();
-    List<String> nodes = good.stream().map(Address::node).sorted().toList();
     return reads
         .end(path, file, place.index())
         .thenApply(

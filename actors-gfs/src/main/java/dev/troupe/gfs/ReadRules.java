@@ -2,7 +2,10 @@ package dev.troupe.gfs;
 
 import dev.troupe.net.Address;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 
 /** In which pieces a part of a file is read. */
@@ -45,6 +48,23 @@ final class ReadRules {
     return fresh && replicas <= USUAL_REPLICAS
         ? -LeaseRules.primaryRank(place.handle(), place.version(), replicas)
         : Math.floorMod(client.actor().hashCode() + place.handle(), 1 << 16);
+  }
+
+  /** The nodes with a good replica, sorted. */
+  static List<String> holders(ChunkPlace place) {
+    return place.lost()
+        ? List.of()
+        : place.replicas().stream().map(Address::node).sorted().toList();
+  }
+
+  /** Guesses wrong once the chunk's replicas have changed, which costs a read from the disk. */
+  static List<String> holdersPrimaryFirst(ChunkPlace place) {
+    List<String> nodes = new ArrayList<>(holders(place));
+    if (!nodes.isEmpty()) {
+      Collections.rotate(
+          nodes, -LeaseRules.primaryRank(place.handle(), place.version(), nodes.size()));
+    }
+    return List.copyOf(nodes);
   }
 
   /** The pieces of a part of a plain file, which may end sooner. */

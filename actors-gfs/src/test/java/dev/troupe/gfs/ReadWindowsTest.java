@@ -60,6 +60,17 @@ class ReadWindowsTest {
     assertThat(askedFirstIfFresh(place(1, "n1", "n2", "n3", "n4"))).hasSize(4);
   }
 
+  @Test
+  void schedulersLearnTheLastPrimary() {
+    for (long version = 1; version <= 3; version++) {
+      ChunkPlace place = place(version, "n2", "n3", "n1");
+      assertThat(ReadRules.holdersPrimaryFirst(place))
+          .containsExactlyInAnyOrder("n1", "n2", "n3")
+          .startsWith(LeaseRules.primary(place.handle(), version, place.replicas()).node());
+    }
+    assertThat(ReadRules.holdersPrimaryFirst(place(1))).isEmpty();
+  }
+
   private static List<Address> askedFirstIfFresh(ChunkPlace place) {
     return IntStream.range(0, 9)
         .mapToObj(i -> new Address("", "", 0, "c" + i))

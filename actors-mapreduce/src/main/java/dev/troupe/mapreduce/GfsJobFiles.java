@@ -139,7 +139,9 @@ public final class GfsJobFiles implements JobFiles {
     return said(
         Source.from(paths)
             .filterNot(FileList::isList)
-            .mapAsync(AT_ONCE, path -> gfs.locations(path).thenApply(all -> Pair.create(path, all)))
+            .mapAsync(
+                AT_ONCE,
+                path -> gfs.locationsPrimaryFirst(path).thenApply(all -> Pair.create(path, all)))
             .runFold(
                 (Map<String, List<FileChunk>>) new TreeMap<String, List<FileChunk>>(),
                 (all, file) -> {

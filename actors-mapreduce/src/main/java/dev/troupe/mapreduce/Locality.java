@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Which nodes hold the input of which map tasks (§3.4), to be looked up from either side. */
@@ -18,7 +19,7 @@ final class Locality {
   private final Map<String, int[]> tasks = new HashMap<>();
 
   /**
-   * @param nodes for each task, those that hold its input
+   * @param nodes for each task, those that hold its input; the first may have it in its page cache
    */
   Locality(List<List<String>> nodes) {
     this.nodes = nodes;
@@ -49,6 +50,14 @@ final class Locality {
     return chunks.values().stream()
         .flatMap(List::stream)
         .allMatch(chunk -> chunk.length() == 0 || !chunk.nodes().isEmpty());
+  }
+
+  /** With only the first node of each task. Empty if no task has more. */
+  Optional<Locality> cached() {
+    return nodes.stream().allMatch(all -> all.size() <= 1)
+        ? Optional.empty()
+        : Optional.of(
+            new Locality(nodes.stream().map(all -> all.stream().limit(1).toList()).toList()));
   }
 
   List<String> nodes(int task) {

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -25,8 +26,12 @@ final class WaitingTasks {
    */
   private final Map<String, Integer> firsts = new LinkedHashMap<>();
 
+  /** The same tasks, by the nodes that may have their input in the page cache. */
+  private final Optional<WaitingTasks> cached;
+
   WaitingTasks(Locality locality) {
     this.locality = locality;
+    this.cached = locality.cached().map(WaitingTasks::new);
   }
 
   int size() {
@@ -37,6 +42,7 @@ final class WaitingTasks {
     if (!waiting.get(task)) {
       waiting.set(task);
       size++;
+      cached.ifPresent(same -> same.add(task));
       for (String node : locality.nodes(task)) {
         firsts.merge(node, Arrays.binarySearch(locality.tasks(node), task), Math::min);
       }
@@ -47,6 +53,7 @@ final class WaitingTasks {
     if (waiting.get(task)) {
       waiting.clear(task);
       size--;
+      cached.ifPresent(same -> same.remove(task));
     }
   }
 
@@ -54,8 +61,15 @@ final class WaitingTasks {
     return waiting.stream().filter(allowed).findFirst();
   }
 
-  /** The first whose input this node holds. */
+  /** The first whose input this node has cached, or else holds. */
   OptionalInt firstOn(String node, IntPredicate allowed) {
+    return cached
+        .map(same -> same.firstHeldBy(node, allowed))
+        .filter(OptionalInt::isPresent)
+        .orElseGet(() -> firstHeldBy(node, allowed));
+  }
+
+  private OptionalInt firstHeldBy(String node, IntPredicate allowed) {
     Integer first = firsts.get(node);
     if (first == null) {
       return OptionalInt.empty();

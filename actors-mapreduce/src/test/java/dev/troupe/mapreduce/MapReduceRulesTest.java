@@ -28,7 +28,7 @@ class MapReduceRulesTest {
         new WaitingTasks(
             new Locality(
                 Stream.of(nodes)
-                    .map(node -> node.isEmpty() ? List.<String>of() : List.of(node))
+                    .map(node -> node.isEmpty() ? List.<String>of() : List.of(node.split(" ")))
                     .toList()));
     IntStream.range(0, nodes.length).forEach(waiting::add);
     return waiting;
@@ -51,6 +51,14 @@ class MapReduceRulesTest {
   @Test
   void aTaskGoesToANodeThatHoldsItsInput_3_4() {
     assertThat(assign(waiting("c", "a"), free("a", 1), free("c", 1))).containsExactly("1@a", "0@c");
+  }
+
+  @Test
+  void aNodeBeginsWithTheInputThatItHasCached() {
+    WaitingTasks waiting = waiting("c", "b a", "b a", "a b", "a b");
+    assertThat(assign(waiting, free("a", 1), free("b", 1))).containsExactly("3@a", "1@b");
+    waiting.add(3);
+    assertThat(assign(waiting, free("a", 5))).containsExactly("3@a", "4@a", "2@a", "0@a");
   }
 
   @Test
