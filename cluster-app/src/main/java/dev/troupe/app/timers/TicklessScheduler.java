@@ -17,6 +17,9 @@ import scala.concurrent.duration.FiniteDuration;
  * A scheduler for Pekko that sleeps until a timer is due, and lets repeating timers ring together.
  * Pekko's own wakes a hundred times a second, and its timers drift apart, so that each wakes
  * further threads.
+ *
+ * <p>Unlike with Pekko's, a fixed delay may end up to a fifth early. Safety must therefore rest on
+ * a clock or a single timer, never on a count of rings.
  */
 @InternalApi
 public final class TicklessScheduler extends AbstractScheduler implements Closeable {

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.Cancellable;
 import scala.concurrent.ExecutionContext;
+import scala.util.control.NonFatal;
 
 /**
  * Hands tasks to their executors when they are due. The JDK's scheduled executor takes a lock, and
@@ -68,6 +69,7 @@ final class TimerQueue {
       if (due <= now()) {
         fire(first.getKey());
       } else {
+        Thread.interrupted(); // a task may leave the flag set, and then no park would wait
         LockSupport.parkNanos(due - now());
       }
     }
@@ -78,7 +80,10 @@ final class TimerQueue {
     if (job != null) {
       try {
         job.executor().execute(job.task());
-      } catch (Exception e) {
+      } catch (Throwable e) {
+        if (!NonFatal.apply(e) && e instanceof Error fatal) {
+          throw fatal; // Pekko's handler of the thread ends the node
+        }
         job.executor().reportFailure(e);
       }
     }

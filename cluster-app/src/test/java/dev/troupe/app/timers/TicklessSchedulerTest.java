@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import scala.concurrent.ExecutionContext;
+import scala.runtime.BoxedUnit;
 
 @Timeout(60)
 class TicklessSchedulerTest {
@@ -85,5 +86,28 @@ class TicklessSchedulerTest {
     assertThat(ran).containsExactly("on close");
     assertThatIllegalStateException()
         .isThrownBy(() -> scheduler.scheduleOnce(SOON, () -> {}, byHand));
+  }
+
+  @Test
+  void aTaskThatFailsOnTheSchedulersThreadStopsNoOtherTimer() throws Exception {
+    BlockingQueue<Throwable> reported = new LinkedBlockingQueue<>();
+    Runnable failing =
+        () -> {
+          throw new AssertionError("planned");
+        };
+    scheduler.scheduleOnce(
+        SOON,
+        failing,
+        ExecutionContext.fromExecutor(
+            Runnable::run,
+            failure -> {
+              reported.add(failure);
+              return BoxedUnit.UNIT;
+            }));
+    assertThat(reported.take()).hasMessage("planned");
+
+    scheduler.scheduleOnce(SOON, () -> ran.add("later"), byHand);
+    due.take().run();
+    assertThat(ran).containsExactly("later");
   }
 }
