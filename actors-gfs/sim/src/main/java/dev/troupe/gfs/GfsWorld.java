@@ -174,7 +174,7 @@ final class GfsWorld implements AutoCloseable {
         context -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
           return SimMasters.create(
-              watched(network), network, world.random(), sim.node(MASTER).disk());
+              watched(network), network, world.random(), sim.node(MASTER).disk(), sim.seed());
         });
   }
 

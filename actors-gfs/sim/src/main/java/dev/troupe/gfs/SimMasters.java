@@ -31,24 +31,27 @@ final class SimMasters {
   private final List<ActorRef<Standby.Command>> standbys;
   private int masters;
 
-  private SimMasters(ActorContext<Command> context, Master.Setup setup, SimDisk disk) {
+  private SimMasters(ActorContext<Command> context, Master.Setup setup, SimDisk disk, long seed) {
     this.context = context;
     this.setup = setup;
     this.disk = disk;
-    Behavior<Standby.Command> standby = Standby.create(setup.settings(), setup.random());
+    Behavior<Standby.Command> standby =
+        seed >= WriteNotices.FIRST_SEED
+            ? WriteNotices.standby(context, setup)
+            : Standby.create(setup.settings(), setup.random());
     this.standbys =
         List.of(context.spawn(standby, "standby-1"), context.spawn(standby, "standby-2"));
   }
 
   static Behavior<Command> create(
-      Network network, NodeClock clock, RandomGenerator random, SimDisk disk) {
+      Network network, NodeClock clock, RandomGenerator random, SimDisk disk, long seed) {
     return Behaviors.setup(
         context -> {
           GfsSettings settings = GfsSettings.of(context.getSystem().settings().config());
           Master.Setup setup =
               new Master.Setup(
                   settings, network, clock, random, status -> {}, MasterPeers.UPGRADED);
-          return new SimMasters(context, setup, disk).running();
+          return new SimMasters(context, setup, disk, seed).running();
         });
   }
 
