@@ -13,6 +13,8 @@ import org.apache.pekko.actor.typed.Behavior;
  */
 final class Follower extends Following {
 
+  private static final int TURNS_PER_HEARTBEAT = 4;
+
   private long electionTimeoutNanos;
   private long lastHeard; // from the leader, or a vote given
   private long timedFrom; // what lastHeard was when the timeout was drawn
@@ -53,18 +55,35 @@ final class Follower extends Following {
 
   /**
    * A thrifty leader leaves followers behind, which cannot win. When one of them times out first,
-   * this member stands in its place, so that the election comes no later.
+   * this member stands in its place, so that the election comes no later. A member that has missed
+   * a whole term, or has left the group, asks for other reasons, and must not hurry an election.
    */
   @Override
   protected Behavior<Command> afterVoteReply(RaftMessage.RequestVote ask) {
     boolean cannotWin =
         ask.preVote() && ask.term() > me.state().term() && !ElectionRules.isUpToDate(me.log(), ask);
+    boolean spare =
+        ask.lastLogTerm() == me.log().lastTerm() && me.configuration().isVoter(ask.from());
     boolean silent = me.now() - lastHeard >= me.settings().electionTimeoutMin().toNanos();
-    if (cannotWin && silent && me.setup().network().isThrifty()) {
-      leave();
-      return new PreCandidate(me);
+    if (cannotWin && spare && silent && me.setup().network().isThrifty()) {
+      return standInPlaceOf(ask.from());
     }
     return this;
+  }
+
+  /**
+   * All voters hear the same request, so they take turns by name, or they would split the votes.
+   */
+  private Behavior<Command> standInPlaceOf(String lagging) {
+    long before =
+        me.configuration().allVoters().stream()
+            .filter(voter -> !voter.equals(lagging) && !leader().equals(Optional.of(voter)))
+            .filter(voter -> voter.compareTo(me.self()) < 0)
+            .count();
+    long turn = before * me.settings().heartbeatInterval().toNanos() / TURNS_PER_HEARTBEAT;
+    timedFrom = lastHeard;
+    electionTimeoutNanos = Math.min(electionTimeoutNanos, me.now() - lastHeard + turn);
+    return onTimeout(RaftNode.Timeout.SILENCE);
   }
 
   @Override

@@ -311,6 +311,7 @@ final class Leader extends Role {
   @Override
   protected Behavior<Command> onTransferLeadership(GroupAdmin.TransferLeadership ask) {
     appendBatch();
+    replicator.release(); // clients wait until the successor has the whole log
     transfer.begin(ask);
     return this;
   }
@@ -435,6 +436,12 @@ final class Leader extends Role {
     sayWhatItHolds();
     deadlines.start();
     return this;
+  }
+
+  @Override
+  protected Behavior<Command> onSnapshotTaken(RaftApplier.SnapshotTaken taken) {
+    replicator.release(); // once the log is cut, a spare follower would need the snapshot
+    return super.onSnapshotTaken(taken);
   }
 
   @Override

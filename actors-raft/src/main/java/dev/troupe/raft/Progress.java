@@ -34,6 +34,7 @@ final class Progress {
   long commitSent; // the commit index that it was told last
   long ackedRound;
   long lastAck; // when it answered last
+  long promptUntil; // its answers must not wait for its beat before then
   SnapshotSender transfer;
   private boolean behindSnapshot; // it was sent one, and may not have restored it yet
   private boolean everGotOn;
@@ -48,6 +49,7 @@ final class Progress {
     this.peer = peer;
     this.nextIndex = nextIndex;
     this.lastAck = now;
+    this.promptUntil = now;
   }
 
   boolean mayHaveMore(RaftSettings settings) {

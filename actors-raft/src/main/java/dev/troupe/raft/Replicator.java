@@ -22,6 +22,9 @@ final class Replicator {
    */
   private static final int PATIENCE = 10;
 
+  /** Election timeouts after a stall, during which heartbeats are answered at once. */
+  private static final int PROMPT_AFTER_STALL = 3;
+
   private final Member me;
   private final ReadRounds reads;
   private final Pacing pacing;
@@ -109,6 +112,14 @@ final class Replicator {
     followers.values().forEach(this::replicate);
   }
 
+  /** Sends the spare followers what the pacing holds back. */
+  void release() {
+    if (pacing.isBusy()) {
+      pacing.release();
+      followers.values().forEach(this::replicate);
+    }
+  }
+
   void onPacingTimer() {
     pacing.onTimer();
     followers.values().forEach(this::replicate);
@@ -194,6 +205,7 @@ final class Replicator {
         case REPLICATE -> follower.forgetIfRestored(mostHeld());
       }
       AppendEntries heartbeat = message(follower, vouchedFor(follower), Entries.NONE);
+      noteStall(follower);
       if (mayAnswerLate(follower)) {
         me.sendWithBeat(follower.peer, heartbeat);
       } else {
@@ -203,12 +215,25 @@ final class Replicator {
     }
   }
 
+  /**
+   * Answers come at most two beats apart unless a node stalls. On such a node, an answer that waits
+   * for the beat may wait through the next stall too, and the leader would step down.
+   */
+  private void noteStall(Progress follower) {
+    long now = me.now();
+    if (now - follower.lastAck > me.settings().heartbeatInterval().toNanos() * 5 / 2) {
+      follower.promptUntil =
+          now + PROMPT_AFTER_STALL * me.settings().electionTimeoutMax().toNanos();
+    }
+  }
+
   /** No entry, read or lease waits for its answer, and this leader is far from stepping down. */
   private boolean mayAnswerLate(Progress follower) {
     long silenceAtNextBeat =
         me.now() - follower.lastAck + me.settings().heartbeatInterval().toNanos();
     return follower.mode == Progress.Mode.REPLICATE
         && follower.matchIndex == me.log().lastIndex()
+        && me.now() - follower.promptUntil >= 0
         && !reads.isConfirming()
         && !me.settings().reads().lease()
         && silenceAtNextBeat < me.settings().electionTimeoutMax().toNanos() / 2;
@@ -311,6 +336,7 @@ final class Replicator {
       followers.put(peer, follower);
     }
     if (follower != null) {
+      noteStall(follower);
       follower.lastAck = me.now();
       follower.ackedRound = Math.max(follower.ackedRound, round);
     }

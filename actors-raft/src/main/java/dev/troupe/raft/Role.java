@@ -387,7 +387,7 @@ abstract class Role extends AbstractBehavior<Command> {
     return Compaction.Transfer.NONE;
   }
 
-  private Behavior<Command> onSnapshotTaken(RaftApplier.SnapshotTaken taken) {
+  protected Behavior<Command> onSnapshotTaken(RaftApplier.SnapshotTaken taken) {
     me.compaction().onTaken(taken);
     return this;
   }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.Cancellable;
@@ -17,36 +18,30 @@ final class StatusFeed {
   private final ActorSystem<?> system;
   private final Function<Duration, CompletionStage<List<RaftStatus>>> status;
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
-  private Cancellable timer;
+  private final AtomicBoolean started = new AtomicBoolean();
 
   StatusFeed(ActorSystem<?> system, Function<Duration, CompletionStage<List<RaftStatus>>> status) {
     this.system = system;
     this.status = status;
   }
 
-  synchronized Cancellable subscribe(Consumer<List<RaftStatus>> listener) {
-    if (subscriptions.isEmpty()) {
-      timer =
-          system
-              .scheduler()
-              .scheduleWithFixedDelay(INTERVAL, INTERVAL, this::ask, system.executionContext());
+  Cancellable subscribe(Consumer<List<RaftStatus>> listener) {
+    if (!started.getAndSet(true)) {
+      system
+          .scheduler()
+          .scheduleWithFixedDelay(INTERVAL, INTERVAL, this::ask, system.executionContext());
     }
     Subscription subscription = new Subscription(listener);
     subscriptions.add(subscription);
     return subscription;
   }
 
-  private synchronized boolean remove(Subscription subscription) {
-    boolean removed = subscriptions.remove(subscription);
-    if (subscriptions.isEmpty()) {
-      timer.cancel();
-    }
-    return removed;
-  }
-
   private void ask() {
     // First, as a later listener may expect a group that was started after the question.
     List<Subscription> present = List.copyOf(subscriptions);
+    if (present.isEmpty()) {
+      return;
+    }
     CompletionStage<List<RaftStatus>> answer = status.apply(INTERVAL);
     present.forEach(each -> answer.thenAccept(each.listener));
   }
@@ -60,7 +55,7 @@ final class StatusFeed {
 
     @Override
     public boolean cancel() {
-      return remove(this);
+      return subscriptions.remove(this);
     }
 
     @Override

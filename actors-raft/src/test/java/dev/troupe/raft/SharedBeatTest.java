@@ -33,7 +33,9 @@ class SharedBeatTest implements HeartbeatHub.Links {
     beat.run(new SharedBeat.Carry("n2", "c", HEARTBEAT));
     beat.run(new SharedBeat.Carry("n2", "d", HEARTBEAT));
     beat.runOne();
+    beat.run(new SharedBeat.Carry("n2", "c", HEARTBEAT));
+    beat.runOne();
 
-    assertThat(sent).containsExactly("n2[a, c, d]", "n3[b]");
+    assertThat(sent).containsExactly("n2[a, c, d]", "n3[b]", "n2[c]");
   }
 }

@@ -94,15 +94,10 @@ public final class RaftSimulation implements Simulation<RunReport> {
   }
 
   private WorldParts parts(long seed) {
-    return new WorldParts() {
+    return new SeededParts(seed) {
       @Override
       public String settings() {
         return RunConditions.settings(seed);
-      }
-
-      @Override
-      public boolean isThrifty() {
-        return seed / 100 % 2 != 0;
       }
 
       @Override

@@ -50,7 +50,7 @@ final class RaftWorld implements AutoCloseable {
   private final Map<String, Integer> written = new TreeMap<>();
 
   RaftWorld(long seed, int size) {
-    this(seed, size, WorldParts.USUAL);
+    this(seed, size, new SeededParts(seed));
   }
 
   RaftWorld(long seed, int size, WorldParts parts) {
@@ -65,14 +65,14 @@ final class RaftWorld implements AutoCloseable {
    * @param ofNodes settings of single nodes
    */
   RaftWorld(long seed, int size, String settings, Map<String, String> ofNodes) {
-    this(seed, size, 0, WorldParts.withSettings(settings, ofNodes));
+    this(seed, size, 0, WorldParts.withSettings(seed, settings, ofNodes));
   }
 
   /**
    * @param spare nodes beyond the group's first members, which wait to be added
    */
   RaftWorld(long seed, int size, int spare, String settings) {
-    this(seed, size, spare, WorldParts.withSettings(settings, Map.of()));
+    this(seed, size, spare, WorldParts.withSettings(seed, settings, Map.of()));
   }
 
   private RaftWorld(long seed, int size, int spare, WorldParts parts) {

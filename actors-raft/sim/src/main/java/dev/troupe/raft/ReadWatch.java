@@ -105,6 +105,11 @@ final class ReadWatch {
       }
 
       @Override
+      public boolean isThrifty() {
+        return network.isThrifty();
+      }
+
+      @Override
       public void toClient(String client, Object message) {
         if (message instanceof ClientMessage.ReadAnswers answers) {
           Batch batch = new Batch(node, client, answers.incarnation(), answers.batch());

@@ -12,8 +12,8 @@ interface WorldParts {
   WorldParts USUAL = new WorldParts() {};
 
   /** Usual but for settings of all nodes and of single ones. */
-  static WorldParts withSettings(String ofAll, Map<String, String> ofNodes) {
-    return new WorldParts() {
+  static WorldParts withSettings(long seed, String ofAll, Map<String, String> ofNodes) {
+    return new SeededParts(seed) {
       @Override
       public String settings() {
         return ofAll;

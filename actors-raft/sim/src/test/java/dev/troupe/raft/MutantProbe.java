@@ -16,7 +16,7 @@ final class MutantProbe {
     Probe.tests(
         "dev.troupe.raft",
         ".*\\.(kv|redis|example)\\..*",
-        ".*(Simulation|Membership|Lease|Lab\\w+|Bank|SameSeed|StandardRun|PlantedBugs)Test",
+        ".*((?<!Beat)Simulation|Membership|Lease|Lab\\w+|Bank|SameSeed|StandardRun|PlantedBugs)Test",
         ".*(OverArtery|OnDisk|SlowMachine)Test", // in real time
         ".*(Wire|FaultTable|PaperTable)Test"); // of bytes and of documents
     int seeds = Integer.parseInt(args[0]);
@@ -29,6 +29,7 @@ final class MutantProbe {
           new RaftMembershipTest()::agreesWhileMembersChangeUnderTheNemesis);
       simulate("the standard run", seed, STANDARD_RUN::run);
       if (seed <= seeds / 4) {
+        simulate("the standard run", SeededParts.FIRST_SEED + seed, STANDARD_RUN::run);
         simulate(
             "RaftLeaseTest", seed, new RaftLeaseTest()::nothingStaleIsReadFromALeaderThatWasCutOff);
       }

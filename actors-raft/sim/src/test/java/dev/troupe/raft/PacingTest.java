@@ -8,6 +8,7 @@ import dev.troupe.raft.RaftMessage.ReadIndexReply;
 import dev.troupe.raft.RaftMessage.RequestVote;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,7 @@ class PacingTest {
 
   private static final Duration PERIOD = Duration.ofMillis(100);
   private static final Duration SOON = Duration.ofMillis(20);
+  private static final List<Entry> TWO_ENTRIES = List.of(Entry.tick(1, 1), Entry.tick(1, 2));
 
   private final PlayedGroup group =
       PlayedGroup.thrifty(
@@ -24,6 +26,7 @@ class PacingTest {
             heartbeat-interval = 1 s
             election-timeout-min = 3 s
             election-timeout-max = 6 s
+            snapshot { log-bytes = 8 KiB, keep-bytes = 1 KiB }
           }
           """);
 
@@ -92,16 +95,42 @@ class PacingTest {
 
   @Test
   void aFollowerStandsInPlaceOfOneThatLagsButOnlyIfTheLeaderIsSilent() {
-    group.send("n2", new AppendEntries("n2", 1, 0, 0, List.of(Entry.tick(1, 1)), 0, 0));
-    RequestVote lagging = new RequestVote("n3", 2, 0, 0, true, false);
+    group.send("n2", new AppendEntries("n2", 1, 0, 0, TWO_ENTRIES, 0, 0));
+    RequestVote lagging = new RequestVote("n3", 2, 1, 1, true, false);
     group.sim.runFor(SOON);
     group.send("n3", lagging);
     group.sim.runFor(Duration.ofSeconds(3));
+    group.send("n3", new RequestVote("n3", 2, 0, 0, true, false)); // it has missed the term
+    group.sim.runFor(SOON);
     assertThat(group.received("n3", RequestVote.class)).isEmpty();
 
     group.send("n3", lagging);
     group.sim.runFor(SOON);
 
     assertThat(group.received("n3", RequestVote.class)).hasSize(1);
+  }
+
+  @Test
+  void aSpareFollowerGetsItsEntriesBeforeTheLogIsCut() {
+    leadBusily();
+    for (int i = 0; i < 4; i++) {
+      group.submit(Call.Kind.WRITE, "k=" + "v".repeat(3000));
+    }
+    group.sim.runUntil("the log is cut", () -> group.state().log().baseIndex() > 0, PERIOD);
+    group.sim.runFor(PERIOD.multipliedBy(2));
+
+    assertThat(group.received("n3", RaftMessage.InstallSnapshot.class)).isEmpty();
+  }
+
+  @Test
+  void aSpareFollowerTakesOverWithoutWaitingForTheTimer() {
+    leadBusily();
+    write(SOON);
+
+    group.handOver(
+        new GroupAdmin.TransferLeadership(Optional.of("n3"), group.real().system().ignoreRef()));
+    group.sim.runFor(SOON);
+
+    assertThat(group.received("n3", RaftMessage.TimeoutNow.class)).isNotEmpty();
   }
 }

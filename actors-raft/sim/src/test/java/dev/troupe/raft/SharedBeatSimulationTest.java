@@ -6,6 +6,8 @@ import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSeeds;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -33,6 +35,11 @@ class SharedBeatSimulationTest {
           @Override
           public String settings() {
             return settings;
+          }
+
+          @Override
+          public boolean isThrifty() {
+            return true;
           }
 
           @Override
@@ -110,6 +117,42 @@ class SharedBeatSimulationTest {
 
       assertThat(world.properties.leads(leader)).isFalse();
       assertThat(world.properties.lastLeader()).isNotEqualTo(leader);
+    }
+  }
+
+  @Test
+  void aHighSeedGivesMembersThriftAndTheBeat() {
+    List<RaftNetwork> given = new ArrayList<>();
+    WorldParts parts =
+        new SeededParts(SeededParts.FIRST_SEED) {
+          @Override
+          public RaftNetwork network(
+              ActorContext<?> context, SimNodeContext node, RaftNetwork usual) {
+            RaftNetwork network = super.network(context, node, usual);
+            given.add(network);
+            return network;
+          }
+        };
+    try (RaftWorld world = new RaftWorld(1, 3, parts)) {
+      world.sim.runFor(Duration.ofSeconds(1));
+      assertThat(given).hasSize(3).allMatch(it -> it.isThrifty() && it instanceof SimulatedBeat);
+    }
+  }
+
+  @Test
+  void afterAStallHeartbeatsAreAnsweredAtOnceForAWhile() {
+    try (RaftWorld world = idle(4, "")) {
+      var leader = world.sim.node(world.properties.lastLeader());
+      leader.pause();
+      world.sim.runFor(Duration.ofMillis(300));
+      leader.resume();
+      world.sim.runFor(Duration.ofMillis(500));
+      bundles = 0;
+
+      world.sim.runFor(Duration.ofSeconds(2));
+      assertThat(bundles).isZero();
+      world.sim.runFor(Duration.ofSeconds(2));
+      assertThat(bundles).isPositive();
     }
   }
 }

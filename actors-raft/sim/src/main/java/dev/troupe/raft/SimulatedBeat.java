@@ -56,4 +56,9 @@ record SimulatedBeat(String group, ActorRef<SharedBeat.Command> beat, RaftNetwor
     beat.tell(new SharedBeat.Remind(group));
     return true;
   }
+
+  @Override
+  public boolean isThrifty() {
+    return direct.isThrifty();
+  }
 }

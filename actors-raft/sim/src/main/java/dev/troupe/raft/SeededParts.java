@@ -1,0 +1,28 @@
+package dev.troupe.raft;
+
+import dev.troupe.testkit.sim.SimNodeContext;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** Gives most seeds thrifty replication and the shared beat, as a real node has them. */
+class SeededParts implements WorldParts {
+
+  /** Tests rely on the exact runs of lower seeds, which have neither. */
+  static final long FIRST_SEED = 10_000;
+
+  private final long seed;
+
+  SeededParts(long seed) {
+    this.seed = seed;
+  }
+
+  @Override
+  public boolean isThrifty() {
+    return seed >= FIRST_SEED && seed % 7 != 0;
+  }
+
+  @Override
+  public RaftNetwork network(ActorContext<?> context, SimNodeContext node, RaftNetwork usual) {
+    boolean shares = seed >= FIRST_SEED && seed % 11 != 0;
+    return shares ? SimulatedBeat.start(context, node, usual, () -> {}) : usual;
+  }
+}
