@@ -1,2 +1,0 @@
-/** A node's scheduler, which wakes only when a timer is due. */
-package dev.troupe.app.timers;
