@@ -8,7 +8,7 @@ from collections import Counter
 from botocore.exceptions import ClientError
 
 from clients import NAMES
-from nodes import BASE_PORT, HERE, HOST, MIB, NO_RETRIES, Endpoint, eventually, server
+from nodes import BASE_PORT, HERE, HOST, MIB, NO_RETRIES, Endpoint, eventually, same, server
 
 STEPS = 1500
 BUCKET = {"Bucket": "both"}
@@ -76,9 +76,17 @@ class Step:
         source = self.at
         self.at = BUCKET | {"Key": self.rng.choice(KEYS)}
         option = self.rng.choice([{}, {"MetadataDirective": "REPLACE", **self.headers}])
-        name = f"copy {self.state}" + " to itself" * (source == self.at) + " with new metadata" * bool(option)
-        return name, lambda s3: {
-            "ETag": s3.copy_object(**self.at, **option, CopySource=source)["CopyObjectResult"]["ETag"].strip('"')}
+        how = " with new metadata" if option else " to itself" if source == self.at else ""
+        name = f"copy {'an' if self.old else 'no'} object{how}"
+
+        def call(s3):
+            etag = s3.copy_object(**self.at, **option, CopySource=source)["CopyObjectResult"]["ETag"]
+            if option and s3 is self.troupe:
+                asked, got = {"Metadata": {}, "CacheControl": None} | self.headers, self.read(s3)
+                same({field: got[field] for field in asked}, asked)
+            return {"ETag": etag.strip('"')}
+
+        return name, call
 
     def delete(self):
         name, option = self.option({})

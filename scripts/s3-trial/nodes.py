@@ -66,7 +66,7 @@ class Endpoint:
         return f"{'https' if self.ca else 'http'}://{HOST}:{self.port}"
 
     def env(self):
-        trust = {"NODE_EXTRA_CA_CERTS": self.ca, "RCLONE_CA_CERT": self.ca, "RESTIC_CACERT": self.ca}
+        trust = dict.fromkeys(["AWS_CA_BUNDLE", "NODE_EXTRA_CA_CERTS", "RCLONE_CA_CERT", "RESTIC_CACERT"], self.ca)
         return {"AWS_ENDPOINT_URL": self.url, "AWS_REGION": "us-east-1", "AWS_ACCESS_KEY_ID": self.key,
                 "AWS_SECRET_ACCESS_KEY": self.secret, **(trust if self.ca else {})}
 
