@@ -62,17 +62,6 @@ public final class NodeLauncher {
   private static final List<String> LESS_INLINING =
       List.of("-XX:FreqInlineSize=120", "-XX:InlineSmallCode=800", "-XX:MaxInlineLevel=8");
 
-  /**
-   * Ten times the defaults. With those C2 compiles much that seldom runs, and takes a quarter of a
-   * node's start, and of its first idle minutes.
-   */
-  private static final List<String> LATER_C2 =
-      List.of(
-          "-XX:Tier4InvocationThreshold=50000",
-          "-XX:Tier4MinInvocationThreshold=6000",
-          "-XX:Tier4CompileThreshold=150000",
-          "-XX:Tier4BackEdgeThreshold=400000");
-
   /** Permits the direct buffers of Artery and Netty, native libraries, and Pekko's Unsafe. */
   private static final List<String> OPENED =
       List.of(
@@ -139,7 +128,6 @@ public final class NodeLauncher {
     List<String> all = new ArrayList<>(OF_ALL);
     all.addAll(System.getProperty("os.name").equals("Linux") ? OF_LINUX : List.of());
     all.addAll(OF_G1);
-    all.addAll(declared.isEmpty() ? LATER_C2 : List.of());
     all.addAll(declared.isEmpty() ? LESS_INLINING : declared);
     Stream.of(given.split("\\s+")).filter(option -> !option.isEmpty()).forEach(all::add);
     all.addAll(OPENED);
