@@ -406,7 +406,7 @@ public interface Gfs extends AutoCloseable {
     return unsupported("balance");
   }
 
-  /** The same files as the objects of S3. */
+  /** Views the files as S3's objects. The default keeps users' own implementations compiling. */
   @InternalApi
   default ObjectStore objects() {
     throw new UnsupportedOperationException("objects");

@@ -26,7 +26,7 @@ final class WaitingTasks {
    */
   private final Map<String, Integer> firsts = new LinkedHashMap<>();
 
-  /** The same tasks, by the nodes that may have their input in the page cache. */
+  /** The waiting tasks, by the nodes that may have their input in the page cache. */
   private final Optional<WaitingTasks> cached;
 
   WaitingTasks(Locality locality) {

@@ -96,7 +96,7 @@ final class GfsWorld implements AutoCloseable {
     this(seed, chunkServers, users, replay, "");
   }
 
-  /** The same with further settings. */
+  /** Creates a world with further settings. */
   GfsWorld(long seed, int chunkServers, List<String> users, String replay, String settings) {
     sim =
         Sim.seeded(

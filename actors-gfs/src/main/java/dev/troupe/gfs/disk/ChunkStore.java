@@ -147,7 +147,7 @@ public final class ChunkStore implements AutoCloseable {
     }
   }
 
-  /** The same where there is no older one, so that a failure need leave no files. */
+  /** Adopts a copy of a chunk that has no replica here, so that a failure need leave no files. */
   @InternalApi
   public StoredReplica adoptAsFirst(StoredReplica copy, long version) throws IOException {
     try {

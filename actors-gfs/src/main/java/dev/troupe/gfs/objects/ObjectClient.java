@@ -43,7 +43,7 @@ public final class ObjectClient implements ObjectStore {
     /** Writes a draft, and leaves it to the caller to publish or drop it. */
     Sink<ByteString, CompletionStage<FileStatus>> draft(String path, long chunkSize);
 
-    /** The same for one piece. */
+    /** Writes a draft of one piece. */
     CompletionStage<FileStatus> draft(String path, byte[] piece);
   }
 

@@ -118,7 +118,7 @@ public final class Payload {
     return Bodies.whole(body, S3Error.INCOMPLETE_BODY::because).map(this::decode);
   }
 
-  /** The same all at once, for a body that is known to be short. */
+  /** Decodes a whole body in memory, so it must be known to be short. */
   public CompletionStage<ByteString> allData(HttpEntity body, ActorSystem<?> system) {
     if (body instanceof HttpEntity.Strict strict) {
       return completedFuture(strict.getData()).thenApply(this::decode);
