@@ -64,8 +64,7 @@ final class Follower extends Following {
         ask.preVote() && ask.term() > me.state().term() && !ElectionRules.isUpToDate(me.log(), ask);
     boolean spare =
         ask.lastLogTerm() == me.log().lastTerm() && me.configuration().isVoter(ask.from());
-    boolean silent = me.now() - lastHeard >= me.settings().electionTimeoutMin().toNanos();
-    if (cannotWin && spare && silent && me.setup().network().isThrifty()) {
+    if (cannotWin && spare && me.setup().network().isThrifty()) {
       return standInPlaceOf(ask.from());
     }
     return this;
@@ -73,6 +72,8 @@ final class Follower extends Following {
 
   /**
    * All voters hear the same request, so they take turns by name, or they would split the votes.
+   * This member got its last entries later than the lagging one, so its least timeout may not be
+   * over yet. It waits for that, and draws a new timeout if it hears the leader meanwhile.
    */
   private Behavior<Command> standInPlaceOf(String lagging) {
     long before =
@@ -81,8 +82,9 @@ final class Follower extends Following {
             .filter(voter -> voter.compareTo(me.self()) < 0)
             .count();
     long turn = before * me.settings().heartbeatInterval().toNanos() / TURNS_PER_HEARTBEAT;
+    long silence = Math.max(me.now() - lastHeard, me.settings().electionTimeoutMin().toNanos());
     timedFrom = lastHeard;
-    electionTimeoutNanos = Math.min(electionTimeoutNanos, me.now() - lastHeard + turn);
+    electionTimeoutNanos = Math.min(electionTimeoutNanos, silence + turn);
     return onTimeout(RaftNode.Timeout.SILENCE);
   }
 

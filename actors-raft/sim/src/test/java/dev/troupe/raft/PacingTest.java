@@ -99,6 +99,8 @@ class PacingTest {
     RequestVote lagging = new RequestVote("n3", 2, 1, 1, true, false);
     group.sim.runFor(SOON);
     group.send("n3", lagging);
+    group.sim.runFor(Duration.ofSeconds(2));
+    group.send("n2", new AppendEntries("n2", 1, 2, 1, List.of(), 0, 0));
     group.sim.runFor(Duration.ofSeconds(3));
     group.send("n3", new RequestVote("n3", 2, 0, 0, true, false)); // it has missed the term
     group.sim.runFor(SOON);
@@ -106,6 +108,19 @@ class PacingTest {
 
     group.send("n3", lagging);
     group.sim.runFor(SOON);
+
+    assertThat(group.received("n3", RequestVote.class)).hasSize(1);
+  }
+
+  @Test
+  void aRequestJustBeforeTheLeastTimeoutCountsWhenThatIsOver() {
+    group.send("n2", new AppendEntries("n2", 1, 0, 0, TWO_ENTRIES, 0, 0));
+    group.sim.runFor(Duration.ofSeconds(3).minus(PERIOD));
+    group.send("n3", new RequestVote("n3", 2, 1, 1, true, false));
+    group.sim.runFor(PERIOD.minus(SOON));
+    assertThat(group.received("n3", RequestVote.class)).isEmpty();
+
+    group.sim.runFor(SOON.multipliedBy(3));
 
     assertThat(group.received("n3", RequestVote.class)).hasSize(1);
   }
