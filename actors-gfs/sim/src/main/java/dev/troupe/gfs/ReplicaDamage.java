@@ -218,7 +218,11 @@ final class ReplicaDamage {
       if (isOnOneOf(server -> !server.equals(victim.name()) && hasAllDisks(server), handle)) {
         world.sim.trace("LOST: the end of " + FoundReplica.log(handle) + " on " + victim.name());
         shortened++;
-        long version = FoundReplica.of(victim.files(), handle).version();
+        // The crash may have left a hole in the log, which hides its version until the replay.
+        long version =
+            Math.max(
+                FoundReplica.of(victim.files(), handle).version(),
+                FoundReplica.replayed(victim.files(), handle).version());
         world.watch.shortened(victim.name(), handle, version);
         FoundReplica.shortenLog(victim.files(), handle, random.nextInt(1, 4));
       }

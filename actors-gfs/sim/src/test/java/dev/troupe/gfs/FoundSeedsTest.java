@@ -21,6 +21,12 @@ class FoundSeedsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(longs = 11000116)
+  void theJudgeKnowsTheVersionOfAShortenedLogThatHasAHole(long seed) {
+    run(seed);
+  }
+
+  @ParameterizedTest
   @ValueSource(longs = 120138)
   void theJudgeAllowsForTheLateRenameOfADeadClient(long seed) throws Exception {
     run(seed);
