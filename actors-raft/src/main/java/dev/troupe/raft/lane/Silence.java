@@ -30,7 +30,8 @@ final class Silence {
 
   void answered() {
     hasAnswered = true;
-    ticks = -PROBE_EVERY;
+    // Pekko's own heartbeats cover a reachable peer, and its verdict takes longer than this pause.
+    ticks = verdict == Reachability.REACHABLE ? -DEAD_AFTER : -PROBE_EVERY;
     reconnectAt = DEAD_AFTER;
   }
 
@@ -42,7 +43,7 @@ final class Silence {
   boolean shouldProbe() {
     boolean beforeReconnect = ticks < reconnectAt && reconnectAt - ticks <= DEAD_AFTER;
     boolean often = ticks < SELDOM || beforeReconnect || verdict == Reachability.REACHABLE;
-    return ticks % (often ? PROBE_EVERY : SELDOM) == 0;
+    return ticks >= 0 && ticks % (often ? PROBE_EVERY : SELDOM) == 0;
   }
 
   /**

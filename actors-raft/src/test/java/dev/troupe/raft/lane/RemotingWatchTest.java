@@ -90,6 +90,17 @@ class RemotingWatchTest {
   }
 
   @Test
+  void aReachableMemberIsAskedHalfAsOften() {
+    connections.verdict = Reachability.REACHABLE;
+    watch(PEER);
+    for (int tick = 0; tick < 24; tick++) {
+      turns(1);
+      assertThat(connections.calls).hasSize(tick % 8 == 0 ? 1 : 0);
+      connections.calls.forEach(probe -> answer());
+    }
+  }
+
+  @Test
   void aNewConnectionIsGivenTwiceAsLong() {
     watch(PEER);
     answer();
