@@ -40,7 +40,13 @@ public record GroupSetup(
         RaftClock.system(),
         new SecureRandom(),
         Transport.of(system),
-        settings.self().map(self -> () -> start.apply(spec(system, settings, self))));
+        settings
+            .self()
+            .map(
+                self ->
+                    () ->
+                        new RealMember(
+                            start.apply(spec(system, settings, self)), Raft.get(system))));
   }
 
   private static GroupSpec spec(ActorSystem<?> system, ReplicatedSettings settings, String self) {

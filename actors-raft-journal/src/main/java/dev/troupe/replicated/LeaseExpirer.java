@@ -6,6 +6,7 @@ import dev.troupe.replicated.GroupMessage.Leases;
 import dev.troupe.replicated.GroupMessage.ListLeases;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -19,7 +20,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * On the leader's node: ends a lease whose version it has seen unchanged for the lease's whole
  * time. It counts on its own monotonic clock, from a moment after the holder began to count. So no
- * time of day matters, and a new leader only lets a lease last longer.
+ * time of day matters, and a new leader only lets a lease last longer. While there is no lease, it
+ * rests until the next commit.
  */
 final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
   sealed interface Command {}
@@ -28,10 +30,14 @@ final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
 
   private record Look() implements Command {}
 
-  private record Seen(GroupMessage reply) implements Command {}
+  /** Has the stage of the first commit that the reply may lack. */
+  private record Seen(GroupMessage reply, CompletableFuture<Void> nextCommit) implements Command {}
+
+  private record Committed() implements Command {}
 
   private final ReplicatedGroup group;
   private final TimerScheduler<Command> timers;
+  private boolean leading;
   private boolean looking;
 
   /** By version, which no two leases share. */
@@ -57,14 +63,19 @@ final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
         .onMessage(Leads.class, this::onLeads)
         .onMessage(Look.class, look -> onLook())
         .onMessage(Seen.class, this::onSeen)
+        .onMessage(Committed.class, committed -> keepLooking())
         .build();
   }
 
   private Behavior<Command> onLeads(Leads leads) {
-    if (leads.now()) {
+    leading = leads.now();
+    timers.cancelAll();
+    return keepLooking();
+  }
+
+  private Behavior<Command> keepLooking() {
+    if (leading && !timers.isTimerActive(new Look())) {
       timers.startTimerWithFixedDelay(new Look(), group.settings().checkInterval());
-    } else {
-      timers.cancelAll();
     }
     return this;
   }
@@ -72,7 +83,8 @@ final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
   private Behavior<Command> onLook() {
     if (!looking) {
       looking = true;
-      getContext().pipeToSelf(ask(new ListLeases()), (reply, failure) -> new Seen(reply));
+      CompletableFuture<Void> next = group.nextCommit();
+      getContext().pipeToSelf(ask(new ListLeases()), (reply, failure) -> new Seen(reply, next));
     }
     return this;
   }
@@ -89,6 +101,10 @@ final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
         }
       }
       firstSeenAt = still;
+      if (still.isEmpty() && !seen.nextCommit().isDone()) {
+        timers.cancelAll();
+        getContext().pipeToSelf(seen.nextCommit(), (done, failure) -> new Committed());
+      }
     }
     looking = false;
     return this;

@@ -42,6 +42,9 @@ public final class ReplicatedGroup {
   private Set<String> members = Set.of();
   private volatile SortedMap<String, String> voters;
 
+  /** Null on a node without a member. */
+  private GroupClient client;
+
   private ReplicatedGroup(ActorSystem<?> system, GroupSetup setup) {
     if (setup.settings().members().isEmpty()) {
       throw new ConfigException.BadValue(
@@ -98,6 +101,13 @@ public final class ReplicatedGroup {
     return voters;
   }
 
+  /** Completes at the group's next commit, or at once if this node would not hear of it. */
+  CompletableFuture<Void> nextCommit() {
+    return client instanceof RealMember member
+        ? member.nextCommit().toCompletableFuture()
+        : CompletableFuture.completedFuture(null);
+  }
+
   /** The settings in force. */
   public ReplicatedSettings settings() {
     return setup.settings();
@@ -144,7 +154,8 @@ public final class ReplicatedGroup {
         spawn(Behaviors.receiveMessage(this::onNotice), "replicated-notices");
     // The classic stream subscribes at once, so the member's first notice is not missed.
     system.classicSystem().eventStream().subscribe(Adapter.toClassic(notices), RaftNotice.class);
-    GroupAccess access = GroupAccess.of(member.get());
+    client = member.get();
+    GroupAccess access = GroupAccess.of(client);
     spawn(Gateway.create(access, setup.transport(), settings()), Gateway.NAME);
     return access;
   }
@@ -156,10 +167,10 @@ public final class ReplicatedGroup {
             "{} is none of the members {}, and asks them as a client",
             setup.transport().address(),
             settings().members());
-    ActorRef<ForwardingClient.Command> client =
+    ActorRef<ForwardingClient.Command> forwarder =
         spawn(ForwardingClient.create(setup, this::voters), ForwardingClient.NAME);
     return (query, request, nanos, then) ->
-        client.tell(new ForwardingClient.Ask(query, request, nanos, then));
+        forwarder.tell(new ForwardingClient.Ask(query, request, nanos, then));
   }
 
   <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {

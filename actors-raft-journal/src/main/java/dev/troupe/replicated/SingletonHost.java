@@ -31,6 +31,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Running  -- the lead is lost, or a later token is claimed --&gt; stopping
  * stopping -- the singleton has stopped ----------------------&gt; standby
  * </pre>
+ *
+ * <p>An idle run asks the group nothing. Only the leader of a later term can claim a later token,
+ * and by then this node's member has stepped down or is about to.
  */
 final class SingletonHost {
   interface Command {}
@@ -88,6 +91,9 @@ final class SingletonHost {
   }
 
   private Behavior<Command> standby() {
+    if (term != 0) {
+      timers.startSingleTimer(new Tick(), group.settings().checkInterval());
+    }
     return inactive(
         Behaviors.receive(Command.class).onMessage(Tick.class, tick -> claiming()), this::claiming);
   }
@@ -131,11 +137,6 @@ final class SingletonHost {
   private boolean isNews(Leadership now) {
     boolean news = now.term() != term;
     term = now.term();
-    if (term == 0) {
-      timers.cancelAll();
-    } else if (news) {
-      timers.startTimerWithFixedDelay(new Tick(), group.settings().checkInterval());
-    }
     return news;
   }
 
@@ -178,7 +179,6 @@ final class SingletonHost {
           .onMessage(
               Ping.class,
               ping -> answer(ping.from(), new Pong(group.setup.transport().address(), token)))
-          .onMessage(Tick.class, tick -> check())
           .onMessage(
               Leadership.class, now -> isNews(now) ? stop("its member has lost the lead") : this)
           .onMessage(Stopped.class, stopped -> end("it has stopped by itself", standby()))
