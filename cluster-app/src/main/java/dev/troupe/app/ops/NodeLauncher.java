@@ -62,6 +62,22 @@ public final class NodeLauncher {
   private static final List<String> LESS_INLINING =
       List.of("-XX:FreqInlineSize=120", "-XX:InlineSmallCode=800", "-XX:MaxInlineLevel=8");
 
+  /**
+   * Code that is hot only during a start: it reads settings, loads classes and links lambdas. C2
+   * would spend most of a start on it, while the node's own code waits.
+   */
+  private static final List<String> HOT_AT_START =
+      List.of(
+          "com.typesafe.config.*",
+          "java.util.jar.*",
+          "jdk.internal.loader.*",
+          "jdk.internal.org.objectweb.asm.*",
+          "jdk.internal.classfile.*",
+          "java.lang.invoke.InvokerBytecodeGenerator*",
+          "java.lang.invoke.LambdaFormEditor*",
+          "java.lang.invoke.LambdaForm$Name*",
+          "java.lang.invoke.MethodType*");
+
   /** Permits the direct buffers of Artery and Netty, native libraries, and Pekko's Unsafe. */
   private static final List<String> OPENED =
       List.of(
@@ -129,6 +145,9 @@ public final class NodeLauncher {
     all.addAll(System.getProperty("os.name").equals("Linux") ? OF_LINUX : List.of());
     all.addAll(OF_G1);
     all.addAll(declared.isEmpty() ? LESS_INLINING : declared);
+    all.add("-XX:CompileCommand=quiet");
+    // C2 gives up at once, and C1's code stays. "exclude" would leave them to the interpreter.
+    HOT_AT_START.forEach(code -> all.add("-XX:CompileCommand=MaxNodeLimit," + code + "::*,1"));
     Stream.of(given.split("\\s+")).filter(option -> !option.isEmpty()).forEach(all::add);
     all.addAll(OPENED);
     return all;
