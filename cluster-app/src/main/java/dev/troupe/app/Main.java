@@ -1,6 +1,7 @@
 package dev.troupe.app;
 
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.ops.CommandLane;
@@ -14,6 +15,8 @@ public final class Main {
   /** The commands of gfs and mr that always open the data lane. */
   private static final List<String> ON_LANE =
       List.of("logs", "append", "head", "fsck", "balance", "snapshot", "set-replication");
+
+  private static final List<String> FS_READS = List.of("ls", "stat", "cat");
 
   private static final String SELECTORS = "java.nio.channels.spi.SelectorProvider";
   private static final String EPOLL = "sun.nio.ch.EPollSelectorProvider";
@@ -29,8 +32,7 @@ public final class Main {
     // own configuration before the first logger is made.
     if (System.getProperty("logback.configurationFile") == null) {
       System.setProperty("logback.configurationFile", "troupe-logback-silent.xml");
-      if (args.length > 0 && List.of("gfs", "mr").contains(args[0])) {
-        CommandLane.prepare();
+      if (args.length > 0 && List.of("gfs", "mr", "fs").contains(args[0])) {
         int word = TroupeCommand.secondWord(args);
         prepare(args[0], word < args.length ? args[word] : "");
       }
@@ -49,7 +51,13 @@ public final class Main {
   }
 
   private static void prepare(String group, String command) {
-    if (ON_LANE.contains(command)) {
+    if (group.equals("fs") && !FS_READS.contains(command)) {
+      return; // a mount has a log
+    }
+    CommandLane.prepare();
+    if (group.equals("fs")) {
+      BorrowedWorkstation.prepare();
+    } else if (ON_LANE.contains(command)) {
       CommandLane.readDefaults();
     } else if (group.equals("mr")) {
       JobClient.prepare(command.equals("run"));

@@ -181,6 +181,11 @@ final class CopyCommands {
     private List<String> paths;
 
     @Override
+    boolean onlyReads() {
+      return true;
+    }
+
+    @Override
     void work(RemoteFiles files) throws IOException {
       print(this, files, expand(files, paths));
     }

@@ -34,6 +34,11 @@ abstract class FileCommand implements Callable<Integer> {
 
     abstract RemoteFiles connect();
 
+    /** For a command that changes nothing. */
+    RemoteFiles connectToRead() {
+      return connect();
+    }
+
     /** Gives shared commands the options that only this system has. */
     static void addOptions(CommandSpec group, Object options, String... commands) {
       for (String name : commands) {
@@ -60,9 +65,13 @@ abstract class FileCommand implements Callable<Integer> {
 
   abstract void work(RemoteFiles files) throws IOException;
 
+  boolean onlyReads() {
+    return false;
+  }
+
   @Override
   public final Integer call() throws Exception {
-    RemoteFiles files = group(spec).connect();
+    RemoteFiles files = onlyReads() ? group(spec).connectToRead() : group(spec).connect();
     try (files) {
       work(files);
     } catch (IOException | RuntimeException e) {

@@ -1,20 +1,20 @@
 package dev.troupe.app.cli;
 
 import static dev.troupe.app.gfs.Upload.STANDARD;
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.DraftNames;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.frangipani.Copy;
+import dev.troupe.app.frangipani.Entries;
 import dev.troupe.app.frangipani.FileErrors;
 import dev.troupe.app.frangipani.FileTrees;
 import dev.troupe.app.frangipani.FsConnection;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.ops.Json;
 import dev.troupe.frangipani.FileKind;
-import dev.troupe.frangipani.FileStatus;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
 import java.io.IOException;
@@ -27,87 +27,92 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.PatternSyntaxException;
+import org.apache.pekko.util.ByteString;
 
-/** Frangipani for the file commands. */
-record FrangipaniFiles(FsConnection connection, boolean sparse) implements RemoteFiles {
-  /** A listing asks for so many files at once, as each costs a lock and a read. */
-  private static final int AHEAD = 256;
+/**
+ * Frangipani for the file commands. A command that only reads asks a node's workstation, and mounts
+ * its own at the first call which that does not answer.
+ */
+final class FrangipaniFiles implements RemoteFiles {
+  private final Optional<BorrowedWorkstation> borrowed;
+  private final Supplier<FsConnection> mount;
+  private final boolean sparse;
+
+  /** Null until it is needed. */
+  private FsConnection own;
+
+  private interface Question<T> {
+    Optional<T> to(BorrowedWorkstation node) throws IOException;
+  }
+
+  FrangipaniFiles(
+      Optional<BorrowedWorkstation> borrowed, Supplier<FsConnection> mount, boolean sparse) {
+    this.borrowed = borrowed;
+    this.mount = mount;
+    this.sparse = sparse;
+    this.own = borrowed.isPresent() ? null : mount.get();
+  }
+
+  FsConnection connection() {
+    if (own == null) {
+      borrowed.ifPresent(BorrowedWorkstation::close);
+      own = mount.get();
+    }
+    return own;
+  }
+
+  private Path path(String text) {
+    return connection().path(text);
+  }
+
+  private Entries entries() {
+    return new Entries(connection().client());
+  }
+
+  private <T> Optional<T> ask(Question<T> question) throws IOException {
+    return own == null ? question.to(borrowed.orElseThrow()) : Optional.empty();
+  }
 
   @Override
   public List<String> matching(String pattern, boolean mayBeMissing) throws IOException {
-    List<Path> found = FileTrees.matching(connection.path(pattern));
+    Optional<List<ObjectNode>> named =
+        pattern.isEmpty() ? Optional.empty() : ask(node -> node.find(pattern));
+    List<String> found =
+        named.isPresent() && !(named.get().isEmpty() && FileTrees.isPattern(pattern))
+            ? named.get().stream().map(entry -> entry.path("path").asText()).toList()
+            : FileTrees.matching(path(pattern)).stream().map(Path::toString).toList();
     if (found.isEmpty() && !mayBeMissing) {
       throw new NoSuchFileException(pattern);
     }
-    return found.stream().map(Path::toString).toList();
+    return found;
   }
 
   @Override
   public Optional<ObjectNode> find(String text, LinkOption... links) throws IOException {
-    Path path = connection.path(text);
-    return FileTrees.find(path, links).isEmpty()
-        ? Optional.empty()
-        : Optional.of(entry(path, connection.client().await(client -> ask(path, links))));
+    return entries().find(path(text), links);
   }
 
   @Override
   public ObjectNode stat(String text) throws IOException {
-    Path path = connection.path(text);
-    FileStatus file = connection.client().await(client -> ask(path, NOFOLLOW_LINKS));
-    return entry(path, file)
-        .put("created", file.created().toString())
-        .put("changed", file.changed().toString())
-        .put("accessed", file.accessed().toString())
-        .put("inode", file.inode())
-        .put("links", file.links())
-        .put("uid", file.uid())
-        .put("gid", file.gid());
+    Optional<ObjectNode> entry = ask(node -> node.stat(text));
+    return entry.isPresent() ? entry.get() : entries().stat(path(text));
   }
 
   @Override
   public void list(String text, Visitor visitor) throws IOException {
-    Path top = connection.path(text);
-    List<Path> all = FileTrees.isFolder(top) ? FileTrees.children(top) : List.of(top);
-    Deque<CompletionStage<FileStatus>> asked = new ArrayDeque<>();
-    Iterator<Path> toAsk = all.iterator();
-    for (Path path : all) {
-      while (toAsk.hasNext() && asked.size() < AHEAD) {
-        asked.add(ask(toAsk.next(), NOFOLLOW_LINKS));
-      }
-      try {
-        visitor.visit(entry(path, connection.client().await(client -> asked.remove())));
-      } catch (FrangipaniException e) {
-        if (e.reason() != FrangipaniException.Reason.NOT_FOUND) { // else deleted since the listing
-          throw e;
-        }
-      }
+    Optional<List<ObjectNode>> all = ask(node -> node.list(text));
+    if (all.isEmpty()) {
+      entries().list(path(text), visitor::visit);
+      return;
     }
-  }
-
-  private CompletionStage<FileStatus> ask(Path path, LinkOption... links) {
-    return connection.client().stat(path.toString(), links.length == 0);
-  }
-
-  private static ObjectNode entry(Path path, FileStatus file) throws IOException {
-    boolean link = file.kind() == FileKind.SYMLINK;
-    ObjectNode entry =
-        Json.MAPPER
-            .createObjectNode()
-            .put("path", path.toString())
-            .put("kind", link ? "link" : file.kind() == FileKind.FILE ? "file" : "folder")
-            .put("length", file.size())
-            .put("mode", String.format(Locale.ROOT, "%04o", file.mode()))
-            .put("modified", file.modified().toString());
-    return link ? entry.put("target", Files.readSymbolicLink(path).toString()) : entry;
+    for (ObjectNode entry : all.get()) {
+      visitor.visit(entry);
+    }
   }
 
   @Override
@@ -117,13 +122,13 @@ record FrangipaniFiles(FsConnection connection, boolean sparse) implements Remot
 
   @Override
   public void makeFolder(String path) throws IOException {
-    FileTrees.makeFolder(connection.path(path));
+    FileTrees.makeFolder(path(path));
   }
 
   /** Tries first: a look at each file would fetch its lock twice, shared and then exclusive. */
   @Override
   public void delete(String text, boolean recursive, Counting progress) throws IOException {
-    Path path = connection.path(text);
+    Path path = path(text);
     try {
       Files.deleteIfExists(path);
     } catch (DirectoryNotEmptyException e) {
@@ -140,14 +145,20 @@ record FrangipaniFiles(FsConnection connection, boolean sparse) implements Remot
 
   @Override
   public String rename(String from, String to, boolean replace) throws IOException {
-    FileTrees.rename(connection.path(from), connection.path(to), replace);
-    return connection.path(to).toString();
+    FileTrees.rename(path(from), path(to), replace);
+    return path(to).toString();
   }
 
   @Override
   public void read(String path, OutputStream to, Progress progress) throws IOException {
-    try (InputStream in = Files.newInputStream(connection.path(path))) {
-      long size = Files.size(connection.path(path));
+    Optional<ByteString> small = ask(node -> node.read(path));
+    if (small.isPresent()) {
+      to.write(small.get().toArrayUnsafe());
+      progress.add(small.get().size());
+      return;
+    }
+    try (InputStream in = Files.newInputStream(path(path))) {
+      long size = Files.size(path(path));
       byte[] buffer = new byte[(int) Math.min(size + 1, FrangipaniClient.MOST_BYTES)];
       for (int read; (read = in.read(buffer)) >= 0; progress.add(read)) {
         to.write(buffer, 0, read);
@@ -157,12 +168,12 @@ record FrangipaniFiles(FsConnection connection, boolean sparse) implements Remot
 
   @Override
   public Plan<?> put(List<String> sources, String target, CopyOptions options) throws IOException {
-    return plan(sources, Path::of, target, connection::path, options);
+    return plan(sources, Path::of, target, this::path, options);
   }
 
   @Override
   public Plan<?> get(List<String> sources, String target, CopyOptions options) throws IOException {
-    return plan(sources, connection::path, target, Path::of, options);
+    return plan(sources, this::path, target, Path::of, options);
   }
 
   private Plan<?> plan(
@@ -176,7 +187,7 @@ record FrangipaniFiles(FsConnection connection, boolean sparse) implements Remot
         !options.targetIsCopy && (target.endsWith("/") || FileTrees.isFolder(to.apply(target)));
     var destination = FileCommand.destinations(target, intoFolder, sources.size()).andThen(to);
     // An existing file may turn out to be whole, so only the copy of the rest refuses it.
-    Copy all = new Copy(connection, new Copy.Options(options.recursive, true, sparse));
+    Copy all = new Copy(connection(), new Copy.Options(options.recursive, true, sparse));
     for (String source : sources) {
       if (!source.equals(STANDARD)) {
         all.add(from.apply(source), destination.apply(source));
@@ -192,7 +203,7 @@ record FrangipaniFiles(FsConnection connection, boolean sparse) implements Remot
               .filter(step -> step.kind() != FileKind.DIRECTORY)
               .map(Copy.Step::to));
     }
-    Copy rest = new Copy(connection, new Copy.Options(options.recursive, options.force, sparse));
+    Copy rest = new Copy(connection(), new Copy.Options(options.recursive, options.force, sparse));
     return new Plan<>(
         all.steps(),
         FrangipaniFiles::item,
@@ -219,7 +230,7 @@ record FrangipaniFiles(FsConnection connection, boolean sparse) implements Remot
 
   @Override
   public int explain(Exception failure) throws Exception {
-    if (connection.isAborted() || "Broken pipe".equals(failure.getMessage())) {
+    if ((own != null && own.isAborted()) || "Broken pipe".equals(failure.getMessage())) {
       return ExitCode.FAILED; // the user has had enough, or the reader, as in `fs cat /f | head`
     } else if (failure instanceof UncheckedIOException wrapped) {
       return explain(wrapped.getCause());
@@ -237,6 +248,9 @@ record FrangipaniFiles(FsConnection connection, boolean sparse) implements Remot
 
   @Override
   public void close() {
-    connection.close();
+    borrowed.ifPresent(BorrowedWorkstation::close);
+    if (own != null) {
+      own.close();
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.app.cli;
 
+import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.frangipani.FsConnection;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import picocli.CommandLine.ScopeType;
     name = "fs",
     description = {
       "Reads and writes files in Frangipani, the shared file system.",
-      "Each command is a workstation of its own. Its changes are durable when it exits with 0."
+      "A command's changes are durable when it exits with 0."
     },
     modelTransformer = FsCommand.OwnOptions.class,
     synopsisSubcommandLabel = "COMMAND",
@@ -75,7 +76,16 @@ final class FsCommand extends FileCommand.Group {
 
   @Override
   RemoteFiles connect() {
-    return new FrangipaniFiles(connection(), holes.sparse);
+    return new FrangipaniFiles(Optional.empty(), this::connection, holes.sparse);
+  }
+
+  @Override
+  RemoteFiles connectToRead() {
+    Duration limit = limit();
+    return reading.snapshot != null
+        ? connect()
+        : new FrangipaniFiles(
+            BorrowedWorkstation.of(cluster.require(), limit), this::connection, holes.sparse);
   }
 
   FsConnection connection() {

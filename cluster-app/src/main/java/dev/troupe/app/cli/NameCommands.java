@@ -39,6 +39,11 @@ final class NameCommands {
     private final ArrayNode entries = result.putArray("files");
 
     @Override
+    boolean onlyReads() {
+      return true;
+    }
+
+    @Override
     void work(RemoteFiles files) throws IOException {
       for (String path : expand(files, paths)) {
         files.list(path, entry -> show(files, entry));
@@ -68,6 +73,11 @@ final class NameCommands {
   static final class Stat extends FileCommand {
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "Files or folders.")
     private List<String> paths;
+
+    @Override
+    boolean onlyReads() {
+      return true;
+    }
 
     @Override
     void work(RemoteFiles files) throws IOException {

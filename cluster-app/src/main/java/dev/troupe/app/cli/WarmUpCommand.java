@@ -108,6 +108,7 @@ final class WarmUpCommand implements Callable<Integer> {
     for (String[] line :
         List.of(
             new String[] {"gfs", "ls", data},
+            new String[] {"fs", "ls", data},
             new String[] {"gfs", "get", data, "/a", local},
             new String[] {"gfs", "put", data, "--replication=1", local, "/b"},
             new String[] {"gfs", "rm", data, "--for-good", "/b"})) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Looks at files of this machine or of Frangipani. Unlike {@link Files#exists}, it takes no failure
@@ -82,7 +83,7 @@ public final class FileTrees {
       return List.of(pattern);
     }
     List<Path> found = new ArrayList<>();
-    if (SPECIAL.matcher(pattern.toString()).find()) {
+    if (isPattern(pattern.toString())) {
       for (Path parent : matching(pattern.getParent())) {
         if (isFolder(parent)) {
           found.addAll(matching(parent, pattern.getFileName().toString()));
@@ -90,6 +91,12 @@ public final class FileTrees {
       }
     }
     return found;
+  }
+
+  /** Whether it may stand for more than itself. */
+  @InternalApi
+  public static boolean isPattern(String path) {
+    return SPECIAL.matcher(path).find();
   }
 
   private static List<Path> matching(Path folder, String glob) throws IOException {

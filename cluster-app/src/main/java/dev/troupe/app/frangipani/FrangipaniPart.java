@@ -35,6 +35,7 @@ final class FrangipaniPart implements NodeService.Running {
   private final ClusterHostKeys hostKeys;
   private final String sftpHost;
   private final SftpServer sftp;
+  private final FsSocket commands;
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean mounted;
   private volatile PetalStatus petal = PetalStatus.STARTING;
@@ -52,6 +53,7 @@ final class FrangipaniPart implements NodeService.Running {
     sftp =
         SftpServer.bind(
             settings, access, Users.get(node.system()), port, folder, hostKeys, this::files);
+    commands = new FsSocket(node.settings(), frangipani::mountAnother);
   }
 
   private FrangipaniFileSystem files() {
@@ -136,6 +138,7 @@ final class FrangipaniPart implements NodeService.Running {
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
+      commands.close();
       hostKeys.close();
       sftp.close();
       frangipani.closeWorkstation();

@@ -21,7 +21,7 @@
  *       voter-ids}, its own address in {@code node.place}, and {@code pekko-discovery.jar}.
  * </ul>
  *
- * <p>{@code gfs-socket/} and {@code job-socket/} exist while the node runs, and {@code
- * aurora-transfers/} has imports and exports under way.
+ * <p>{@code fs-socket/}, {@code gfs-socket/} and {@code job-socket/} exist while the node runs, and
+ * {@code aurora-transfers/} has imports and exports under way.
  */
 package dev.troupe.app.node;

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.DraftNames;
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.app.socket.SocketClient;
 import dev.troupe.gfs.Gfs;
@@ -17,6 +20,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +180,54 @@ class FileCommandsTest {
         .containsSubsequence("writeDraft", "publishDraft", "rename", "readAt", "delete");
     assertThat(here.resolve("b")).hasSameBinaryContentAs(file);
     assertThat(troupe(0, "gfs ls @")).isEmpty();
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "temporary folders elsewhere have long paths")
+  void aNodeAnswersReadsAsTheCommandsOwnWorkstationDoesAndThenUnmounts() throws IOException {
+    Files.writeString(Files.createDirectories(here.resolve("t/deep")).resolve("small"), "text");
+    Files.write(here.resolve("t/large"), new byte[(256 << 10) + 1]);
+    Files.createFile(here.resolve("t/empty"));
+    Files.createSymbolicLink(here.resolve("t/link"), Path.of("deep"));
+    troupe(0, "fs put -r ~/t /thin");
+    KnownCluster cluster = KnownCluster.of(ClusterFile.read(data).orElseThrow());
+    try (var node = BorrowedWorkstation.of(cluster, Duration.ofMinutes(1)).orElseThrow()) {
+      assertThat(node.list("/thin").orElseThrow()).hasSize(4);
+      assertThat(node.find("/thin/none").orElseThrow()).isEmpty();
+      assertThat(node.read("/thin/link/small").orElseThrow().utf8String()).isEqualTo("text");
+      assertThat(node.read("/thin/empty").orElseThrow().size()).isZero();
+      assertThat(node.read("/thin/large")).isEmpty();
+    }
+    NodesInThisJvm.await(() -> workstations() == 0);
+
+    List<String> borrowed = reads();
+    Path sockets = cluster.places().get(0).data().resolve("fs-socket");
+    Path moved = Files.move(sockets, data.resolve("moved"));
+    try {
+      assertThat(BorrowedWorkstation.of(cluster, Duration.ofMinutes(1))).isEmpty();
+      assertThat(reads()).isEqualTo(borrowed);
+    } finally {
+      Files.move(moved, sockets);
+    }
+    troupe(0, "fs rm -r /thin");
+  }
+
+  private List<String> reads() {
+    return List.of(
+        troupe(0, "fs ls -r /thin"),
+        troupe(0, "fs ls thin/link /thin/../thin/deep/ /thin/l* --json"),
+        troupe(0, "fs stat /thin/link /thin/large --json"),
+        troupe(1, "fs ls /thin/none"),
+        troupe(1, "fs ls /thin/empty/below"),
+        troupe(1, "fs cat /thin/deep"));
+  }
+
+  private static int workstations() {
+    return new StatusClient()
+        .ask(nodes.places()).stream()
+            .mapToInt(node -> node.services().at("/frangipani/locks/workstations").asInt(-1))
+            .max()
+            .orElseThrow();
   }
 
   /** The source has a folder of its own name, as many projects have. */

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -55,6 +56,7 @@ public final class FrangipaniNode implements Extension {
   private final ClusterNode node;
   private final FrangipaniMasters masters;
   private final Optional<NodeServer> server;
+  private final Supplier<FrangipaniClient> mount;
   private final NodeWorkstation workstation;
 
   private FrangipaniNode(ClusterNode node, Setup setup) {
@@ -63,9 +65,8 @@ public final class FrangipaniNode implements Extension {
     masters = new FrangipaniMasters(node, setup, hints);
     server = setup.server() ? Optional.of(new NodeServer(node, setup, hints)) : Optional.empty();
     NodeWorld world = NodeWorld.real(node.network(), this::servers);
-    workstation =
-        new NodeWorkstation(
-            () -> FrangipaniClient.mount(node.system(), setup.settings(), world, hints));
+    mount = () -> FrangipaniClient.mount(node.system(), setup.settings(), world, hints);
+    workstation = new NodeWorkstation(mount);
     node.atStop(workstation);
   }
 
@@ -112,6 +113,12 @@ public final class FrangipaniNode implements Extension {
   /** The same workstation, with calls that do not block. */
   public FrangipaniClient client() {
     return files().client();
+  }
+
+  /** Starts a further workstation, for the caller to unmount. */
+  @InternalApi
+  public FrangipaniClient mountAnother() {
+    return mount.get();
   }
 
   /** How this node's Petal server stands, with its map; empty on a node without one. */

@@ -1,0 +1,161 @@
+package dev.troupe.app.frangipani;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.troupe.app.OwnThread;
+import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.socket.NodeSocket;
+import dev.troupe.frangipani.FrangipaniClient;
+import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.pekko.util.ByteString;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@link NodeSocket} for the commands of {@code fs} that only read. Its workstation unmounts
+ * soon after the last call: if the node died with locks, others would have to wait for its lease.
+ */
+final class FsSocket implements FsReads, AutoCloseable {
+
+  /** These two keep large folders and files out of the node's heap. */
+  static final int MOST_ENTRIES = 1_000;
+
+  static final int SMALL_FILE = 256 << 10;
+
+  /** Longer than the pause between two calls of a command. */
+  private static final Duration LINGER = Duration.ofMillis(500);
+
+  private static final int MOST_CONNECTIONS = 4;
+
+  private interface Reading<T> {
+    T from(Entries entries, Path path) throws IOException;
+  }
+
+  private final Supplier<FrangipaniClient> mount;
+  private final NodeSocket socket;
+
+  // Guarded by this.
+  private FrangipaniFileSystem files;
+  private int users; // calls that are under way, or ended less than LINGER ago
+
+  FsSocket(NodeSettings node, Supplier<FrangipaniClient> mount) {
+    this.mount = mount;
+    this.socket =
+        NodeSocket.open(
+            path(node.data(), node.name(), node.httpPort()),
+            MOST_CONNECTIONS,
+            FsReads.class,
+            call -> (CompletionStage<?>) call.on(this));
+  }
+
+  static Path path(Path data, String node, int httpPort) {
+    return NodeSocket.path(data.resolve("fs-socket"), node, httpPort);
+  }
+
+  @Override
+  public CompletionStage<List<String>> find(String path) {
+    return answer(
+        path,
+        (entries, at) -> entries.find(at, NOFOLLOW_LINKS).map(Object::toString).stream().toList());
+  }
+
+  @Override
+  public CompletionStage<String> stat(String path) {
+    return answer(path, (entries, at) -> entries.stat(at).toString());
+  }
+
+  @Override
+  public CompletionStage<List<String>> list(String path) {
+    return answer(
+        path,
+        (entries, at) -> {
+          // A folder's size is the number of its entries.
+          if (FileTrees.find(at).filter(FsSocket::isLargeFolder).isPresent()) {
+            throw new IOException(at + " has too many entries for the socket");
+          }
+          List<String> all = new ArrayList<>();
+          entries.list(at, entry -> all.add(entry.toString()));
+          return all;
+        });
+  }
+
+  private static boolean isLargeFolder(BasicFileAttributes file) {
+    return file.isDirectory() && file.size() > MOST_ENTRIES;
+  }
+
+  @Override
+  public CompletionStage<ByteString> read(String path) {
+    return answer(
+        path,
+        (entries, at) -> {
+          // One read, which is atomic. A short one has reached the end.
+          byte[] bytes = new byte[(int) Math.min(Files.size(at), SMALL_FILE) + 1];
+          try (InputStream in = Files.newInputStream(at)) {
+            int length = Math.max(0, in.read(bytes));
+            if (length == bytes.length) {
+              throw new IOException(at + " is too large for the socket, or grows");
+            }
+            return ByteString.fromArrayUnsafe(bytes, 0, length);
+          }
+        });
+  }
+
+  private <T> CompletionStage<T> answer(String path, Reading<T> reading) {
+    FrangipaniFileSystem mounted = enter();
+    try {
+      return CompletableFuture.completedFuture(
+          reading.from(new Entries(mounted.client()), mounted.getPath(path).toAbsolutePath()));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    } finally {
+      CompletableFuture.delayedExecutor(LINGER.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(this::leave);
+    }
+  }
+
+  private synchronized FrangipaniFileSystem enter() {
+    if (files == null) {
+      files = FrangipaniFileSystem.over(mount.get());
+    }
+    users++;
+    return files;
+  }
+
+  private synchronized void leave() {
+    if (--users == 0) {
+      unmount();
+    }
+  }
+
+  private synchronized void unmount() {
+    FrangipaniFileSystem mounted = files;
+    files = null;
+    if (mounted != null) {
+      OwnThread.execute(
+          () -> {
+            try {
+              mounted.close();
+            } catch (IOException | RuntimeException e) {
+              LoggerFactory.getLogger(FsSocket.class).debug("its lease has to run out", e);
+            }
+          });
+    }
+  }
+
+  @Override
+  public void close() {
+    socket.close();
+    unmount();
+  }
+}
