@@ -8,6 +8,7 @@ import dev.troupe.net.Bulk;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.FileBytes;
 import dev.troupe.net.Network;
+import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -55,13 +56,18 @@ final class ClusterNetwork implements Network {
    */
   @Override
   public void send(Address to, KryoMessage message) {
+    sendWithBeat(to, message, Duration.ZERO);
+  }
+
+  @Override
+  public void sendWithBeat(Address to, KryoMessage message, Duration slack) {
     Directory.Node member = otherMember(to);
     if (member == null) {
       lane.send(to, message);
     } else if (laneOnly || Bulk.is(message) || !member.roles().contains(Directory.CLUSTER_NODE)) {
       lane.send(member.address(to.actor()), message);
     } else {
-      remoting.send(member, to.actor(), message);
+      remoting.send(member, to.actor(), message, slack);
     }
   }
 

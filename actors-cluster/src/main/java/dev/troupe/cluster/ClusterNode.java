@@ -9,6 +9,7 @@ import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.net.Network;
+import dev.troupe.raft.Raft;
 import dev.troupe.replicated.GroupSetup;
 import dev.troupe.replicated.ReplicatedGroup;
 import dev.troupe.replicated.ReplicatedSettings;
@@ -210,6 +211,11 @@ public final class ClusterNode implements Extension {
     if (!settings.isVoter()) {
       startJournal();
     }
+  }
+
+  /** For a voter, where Raft beats anyway. */
+  void shareBeat() {
+    remoting.get().share(Raft.get(system).beat());
   }
 
   void startJournal() {

@@ -12,9 +12,11 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param link drawn by the sender's {@link MemberLink}
  * @param number counted by that link, so that the receiver notices a loss
  * @param ask null unless the sender wants a receipt
+ * @param beatsAt the sender's address, as its offer to take Raft's heartbeats in an envelope; null
+ *     in an envelope without a {@linkplain HeldHeartbeats held} one
  */
 @Growing
-record Envelope(long link, long number, List<Piece> pieces, Ask ask)
+record Envelope(long link, long number, List<Piece> pieces, Ask ask, String beatsAt)
     implements KryoMessage, DeadLetterSuppression {
 
   /**

@@ -22,10 +22,12 @@ final class EnvelopeInbox {
   }
 
   private final Supplier<IncomingLink> newLink;
+  private final Consumer<String> offers;
   private Map<Long, IncomingLink> recent = new HashMap<>();
   private Map<Long, IncomingLink> earlier = new HashMap<>();
 
-  private EnvelopeInbox(Supplier<IncomingLink> newLink) {
+  private EnvelopeInbox(Supplier<IncomingLink> newLink, Consumer<String> offers) {
+    this.offers = offers;
     this.newLink = newLink;
   }
 
@@ -34,12 +36,13 @@ final class EnvelopeInbox {
     return "network-" + URLEncoder.encode(node, UTF_8);
   }
 
-  static Behavior<Object> create(Supplier<IncomingLink> newLink, Consumer<Receipt> receipts) {
+  static Behavior<Object> create(
+      Supplier<IncomingLink> newLink, Consumer<Receipt> receipts, Consumer<String> offers) {
     Behavior<Object> inbox =
         Behaviors.withTimers(
             timers -> {
               timers.startTimerWithFixedDelay(Forget.INSTANCE, FORGET_EVERY);
-              EnvelopeInbox links = new EnvelopeInbox(newLink);
+              EnvelopeInbox links = new EnvelopeInbox(newLink, offers);
               return Behaviors.receive(Object.class)
                   .onMessage(Envelope.class, links::onEnvelope)
                   .onMessage(
@@ -56,6 +59,9 @@ final class EnvelopeInbox {
 
   private Behavior<Object> onEnvelope(Envelope envelope) {
     recent.computeIfAbsent(envelope.link(), this::earlierOrNew).on(envelope);
+    if (envelope.beatsAt() != null) {
+      offers.accept(envelope.beatsAt());
+    }
     if (envelope.ask() != null) {
       envelope.ask().replyTo().tell(envelope.ask().receipt());
     }

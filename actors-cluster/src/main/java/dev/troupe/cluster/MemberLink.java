@@ -63,6 +63,8 @@ final class MemberLink {
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private long waitingBytes;
   private int offset; // of the first that waits, so much has left
+  private int held; // so many wait for the beat: all that wait, or none
+  private String beatsAt; // for the next envelope
   private long envelopes;
   private long sent; // this and the next two are positions: sums of envelopes' weights
   private long asked;
@@ -97,7 +99,46 @@ final class MemberLink {
     }
     waiting.add(message);
     count(message.weight());
+    held = 0;
     return true;
+  }
+
+  /**
+   * Keeps a heartbeat until {@link #release} or the next other message, so the order stays. A
+   * second one for the same actor shows that the beat is late, and does not wait.
+   *
+   * @param self see {@link Envelope#beatsAt}
+   */
+  void hold(String actor, byte[] bytes, String self) {
+    synchronized (this) {
+      boolean waits =
+          held == waiting.size() && waiting.stream().noneMatch(it -> it.actor().equals(actor));
+      beatsAt = self;
+      if (!add(new Waiting(actor, bytes))) {
+        world.meter().dropped.increment();
+      } else if (waits) {
+        held = waiting.size();
+      }
+    }
+    flushSoon();
+  }
+
+  /** False, and sends nothing, unless held heartbeats can take the message along at once. */
+  boolean sendWithHeld(String actor, byte[] bytes) {
+    synchronized (this) {
+      if (held == 0 || isWindowFull() || !add(new Waiting(actor, bytes))) {
+        return false;
+      }
+    }
+    flushSoon();
+    return true;
+  }
+
+  void release() {
+    synchronized (this) {
+      held = 0;
+    }
+    flushSoon();
   }
 
   void on(Receipt receipt) {
@@ -116,6 +157,7 @@ final class MemberLink {
     waiting.clear();
     count(-waitingBytes);
     offset = 0;
+    held = 0;
     unansweredProbes = 0;
   }
 
@@ -137,7 +179,7 @@ final class MemberLink {
   }
 
   private boolean hasWork() {
-    return !waiting.isEmpty() && (!isWindowFull() || !probedLately);
+    return waiting.size() > held && (!isWindowFull() || !probedLately);
   }
 
   private boolean isWindowFull() {
@@ -164,7 +206,9 @@ final class MemberLink {
       weight += first.overhead() + piece.bytes().length;
     }
     sent += Math.max(weight, LEAST_WEIGHT);
-    return new Envelope(id, ++envelopes, pieces, sent - asked >= ASK_AFTER ? ask() : null);
+    String offer = beatsAt;
+    beatsAt = null;
+    return new Envelope(id, ++envelopes, pieces, sent - asked >= ASK_AFTER ? ask() : null, offer);
   }
 
   private Piece cut(Waiting first, int most) {
@@ -189,7 +233,7 @@ final class MemberLink {
   private Envelope probe() {
     probedLately = true;
     world.later().execute(this::afterProbe);
-    return new Envelope(id, envelopes, List.of(), ask());
+    return new Envelope(id, envelopes, List.of(), ask(), null);
   }
 
   private void afterProbe() {

@@ -6,7 +6,11 @@ import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoFormatException;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.DataLane;
+import dev.troupe.net.NodeClock;
+import dev.troupe.raft.NodeBeat;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.pekko.actor.Address;
@@ -34,6 +38,7 @@ final class Remoting {
   private final Map<Long, MemberLink> byId = new ConcurrentHashMap<>();
   private final ExecutionContextExecutor executor;
   private final MemberLink.World world;
+  private volatile Optional<HeldHeartbeats> heartbeats = Optional.empty();
 
   /** Starts the inbox, which delivers to the receivers of the lane. */
   Remoting(ActorSystem<?> system, DataLane lane) {
@@ -50,22 +55,41 @@ final class Remoting {
     this.executor = system.dispatchers().lookup(dispatcher);
     ActorRef<Object> inbox =
         system.systemActorOf(
-            EnvelopeInbox.create(() -> new IncomingLink(limits, meter, this::deliver), this::on),
+            EnvelopeInbox.create(
+                () -> new IncomingLink(limits, meter, this::deliver),
+                this::on,
+                peer -> heartbeats.ifPresent(held -> held.onOffer(peer))),
             EnvelopeInbox.nameOn(lane.address("").node()),
             dispatcher);
     this.world = new MemberLink.World(limits, meter, inbox.narrow(), executor, this::later);
   }
 
-  /** The caller's thread writes the bytes, as on the lane: only they tell a message's size. */
-  void send(Directory.Node member, String actor, KryoMessage message) {
+  /** From now on heartbeats travel with Raft's. */
+  void share(NodeBeat beat) {
+    String self = system.address().toString();
+    HeldHeartbeats held = new HeldHeartbeats(beat, self, NodeClock.system(), codec::toBytes);
+    beat.share(held);
+    heartbeats = Optional.of(held);
+  }
+
+  /**
+   * The caller's thread writes the bytes, as on the lane: only they tell a message's size.
+   *
+   * @param slack how long the message may wait for the beat
+   */
+  void send(Directory.Node member, String actor, KryoMessage message, Duration slack) {
     try {
       byte[] bytes = codec.toBytes(message);
       if (bytes.length > limits.maxMessageBytes()) {
         meter.refused(member.address(actor), limits.tooLarge(bytes.length));
+        return;
+      }
+      MemberLink link =
+          links.computeIfAbsent(new Destination(member.name(), member.system()), this::open);
+      if (slack.isZero() || heartbeats.isEmpty()) {
+        link.send(actor, bytes);
       } else {
-        links
-            .computeIfAbsent(new Destination(member.name(), member.system()), this::open)
-            .send(actor, bytes);
+        heartbeats.get().send(member.system().toString(), link, actor, bytes, slack);
       }
     } catch (KryoFormatException e) {
       meter.refused(member.address(actor), e.getMessage());
@@ -101,7 +125,9 @@ final class Remoting {
   private void deliver(String actor, byte[] bytes) {
     meter.messagesIn.increment();
     try {
-      if (!lane.deliver(actor, codec.fromBytes(bytes))) {
+      if (actor.equals(HeldHeartbeats.RAFT) && heartbeats.isPresent()) {
+        heartbeats.get().deliver(codec.fromBytes(bytes));
+      } else if (!lane.deliver(actor, codec.fromBytes(bytes))) {
         meter.dropped.increment();
       }
     } catch (KryoFormatException e) { // of another version, perhaps; the next one may be readable

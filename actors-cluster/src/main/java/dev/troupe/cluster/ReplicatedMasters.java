@@ -54,7 +54,10 @@ final class ReplicatedMasters implements Masters {
     ActorRef<Object> actor =
         system.systemActorOf(Behaviors.withTimers(this::follow), ACTOR, Props.empty());
     network.register(ACTOR, MastersAt.class, actor);
-    member.ifPresent(group -> group.subscribe(actor::tell));
+    if (member.isPresent()) {
+      node.shareBeat();
+      member.get().subscribe(actor::tell);
+    }
   }
 
   @Override
@@ -110,14 +113,15 @@ final class ReplicatedMasters implements Masters {
     return Behaviors.receive(Object.class)
         .onMessage(Leadership.class, now -> onLeadership(now, timers))
         .onMessage(MastersAt.class, told -> onTold(told, timers))
-        .onMessageEquals(Timer.TELL, this::tellOthers)
+        .onMessageEquals(Timer.TELL, () -> tellOthers(TELL.dividedBy(2)))
         .onMessageEquals(Timer.FORGET, () -> hear(Optional.empty()))
         .build();
   }
 
   private Behavior<Object> onLeadership(Leadership now, TimerScheduler<Object> timers) {
     if (now.term() > 0) {
-      timers.startTimerWithFixedDelay(Timer.TELL, Duration.ZERO, TELL);
+      tellOthers(Duration.ZERO);
+      timers.startTimerWithFixedDelay(Timer.TELL, TELL);
     } else {
       timers.cancel(Timer.TELL);
     }
@@ -126,11 +130,11 @@ final class ReplicatedMasters implements Masters {
     return Behaviors.same();
   }
 
-  private Behavior<Object> tellOthers() {
+  private Behavior<Object> tellOthers(Duration slack) {
     long term = member.orElseThrow().leadership().term();
     for (Directory.Node other : directory.playing(Directory.CLUSTER_NODE)) {
       if (term > 0 && !other.name().equals(self)) {
-        network.send(other.address(ACTOR), new MastersAt(self, term));
+        network.sendWithBeat(other.address(ACTOR), new MastersAt(self, term), slack);
       }
     }
     return Behaviors.same();

@@ -81,6 +81,11 @@ final class ChunkServerDuties {
 
   /** Shows the master that this chunkserver lives. */
   void heartbeat() {
+    heartbeat(Duration.ZERO);
+  }
+
+  /** The same, but it may wait so long for the node's beat. */
+  void heartbeat(Duration slack) {
     List<Long> leases =
         world.roles.primaries().stream()
             .filter(replica -> replica.primary.isNeeded())
@@ -88,7 +93,7 @@ final class ChunkServerDuties {
             .toList();
     List<Long> damaged =
         world.damaged().stream().limit(MOST_DAMAGED).map(replica -> replica.handle).toList();
-    world.send(
+    world.network.sendWithBeat(
         world.master,
         new GfsMessage.Heartbeat(
             world.self,
@@ -99,7 +104,8 @@ final class ChunkServerDuties {
             leases,
             damaged,
             world.draining,
-            sample.next(world.replicas).stream().map(replica -> replica.handle).toList()));
+            sample.next(world.replicas).stream().map(replica -> replica.handle).toList()),
+        slack);
   }
 
   /** The master has answered a heartbeat. */

@@ -1,7 +1,12 @@
 package dev.troupe.gfs;
 
+import java.time.Duration;
+
 /** The master knows this chunkserver, and hears its heartbeats. */
 final class ChunkServerServing extends ChunkServerState {
+
+  /** Reads may be waiting for an answer, unless the last heartbeat has got one. */
+  private boolean answered;
 
   ChunkServerServing(ChunkServerState before) {
     super(before);
@@ -14,6 +19,12 @@ final class ChunkServerServing extends ChunkServerState {
 
   @Override
   void tellMaster() {
-    duties.heartbeat();
+    duties.heartbeat(answered ? world.settings.heartbeat().dividedBy(4) : Duration.ZERO);
+    answered = false;
+  }
+
+  @Override
+  void heartbeatAnswered() {
+    answered = true;
   }
 }

@@ -14,6 +14,7 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -192,7 +193,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         .onMessage(FromNetwork.class, from -> onMessage(from.message()))
         .onMessage(Stands.class, stands -> onStands(stands.report()))
         .onMessage(Gone.class, gone -> onGone(gone.attempt()))
-        .onMessageEquals(Heartbeat.INSTANCE, this::tellAll)
+        .onMessageEquals(Heartbeat.INSTANCE, this::onHeartbeat)
         .onMessage(RoomChanged.class, changed -> onRoom(changed.news()))
         .onSignal(PreRestart.class, signal -> closeWatch())
         .onSignal(PostStop.class, signal -> closeWatch())
@@ -326,7 +327,18 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     return this;
   }
 
+  /** Only an idle worker's report may wait for the node's beat. */
+  private Behavior<Command> onHeartbeat() {
+    Duration quarter = setup.settings().heartbeatInterval().dividedBy(4);
+    tell(List.of(), attempts.isEmpty() ? quarter : Duration.ZERO);
+    return this;
+  }
+
   private void tell(List<AttemptId> declined) {
+    tell(declined, Duration.ZERO);
+  }
+
+  private void tell(List<AttemptId> declined, Duration slack) {
     setup
         .watch()
         .accept(
@@ -335,7 +347,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     if (registry != null) {
       setup
           .network()
-          .send(
+          .sendWithBeat(
               registry,
               new WorkerReport(
                   self,
@@ -349,7 +361,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
                   busy(),
                   declined,
                   room.full(),
-                  room.evicted()));
+                  room.evicted()),
+              slack);
     }
   }
 

@@ -34,6 +34,14 @@ final class HeartbeatHub extends AbstractBehavior<HeartbeatHub.Command> {
     /** Sends to the hub of another node; may be lost. */
     void toPeer(String peer, Bundle bundle);
 
+    /** The same for a {@link SharedBeat}, whose message may be that of other systems too. */
+    default void toPeerAtBeat(String peer, Bundle bundle) {
+      toPeer(peer, bundle);
+    }
+
+    /** Sends what the other systems still hold back for the beat. */
+    default void afterBeat() {}
+
     /** Hands to this node's member of a group, if there is one. */
     void toMember(String group, RaftNode.Command message);
 

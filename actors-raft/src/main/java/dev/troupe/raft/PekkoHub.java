@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
  * addresses of ActorSystems. It runs where the members do, and bundles travel as their messages do:
  * so a heartbeat changes threads nowhere between one member and the other.
  */
-final class PekkoHub implements HeartbeatHub.Links {
+final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
 
   /** What it is called on each node. */
   static final String NAME = "raft-heartbeats";
@@ -35,6 +35,8 @@ final class PekkoHub implements HeartbeatHub.Links {
   private final AtomicInteger groups = new AtomicInteger();
   private final AtomicInteger recovering = new AtomicInteger();
   private final TimerWheel wheel;
+  private final Duration interval;
+  private volatile Optional<Sharer> sharer = Optional.empty();
 
   /** What members have handed over; the hub is told once, and takes all there is then. */
   private final Queue<HeartbeatHub.Send> sends = new ConcurrentLinkedQueue<>();
@@ -48,6 +50,7 @@ final class PekkoHub implements HeartbeatHub.Links {
       Duration heartbeatInterval,
       Optional<Lanes> lanes) {
     this.settings = settings;
+    this.interval = heartbeatInterval;
     this.wheel = new TimerWheel(RaftClock.system(), heartbeatInterval);
     this.resolver = ActorRefResolver.get(system);
     this.lanes = lanes;
@@ -154,6 +157,41 @@ final class PekkoHub implements HeartbeatHub.Links {
       peers
           .computeIfAbsent(peer, address -> resolver.resolveActorRef(address + "/system/" + NAME))
           .tell(bundle);
+    }
+  }
+
+  /** Sharers send over the remoting, which direct connections are meant to avoid. */
+  @Override
+  public void toPeerAtBeat(String peer, HeartbeatHub.Bundle bundle) {
+    if (lanes.isPresent() || sharer.isEmpty() || !sharer.get().sendAlong(peer, bundle)) {
+      toPeer(peer, bundle);
+    }
+  }
+
+  @Override
+  public void afterBeat() {
+    sharer.ifPresent(Sharer::sendRest);
+  }
+
+  @Override
+  public Duration interval() {
+    return interval;
+  }
+
+  @Override
+  public void share(Sharer others) {
+    sharer = Optional.of(others);
+  }
+
+  @Override
+  public void request() {
+    beat.tell(SharedBeat.OthersWait.INSTANCE);
+  }
+
+  @Override
+  public void deliver(Object heartbeats) {
+    if (heartbeats instanceof HeartbeatHub.Bundle bundle) {
+      hub.tell(bundle);
     }
   }
 

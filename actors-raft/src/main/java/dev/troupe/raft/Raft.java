@@ -296,6 +296,12 @@ public final class Raft implements Extension {
         : CompletableFuture.completedFuture(null);
   }
 
+  /** The beat of this node's idle groups. */
+  @InternalApi
+  public NodeBeat beat() {
+    return hub;
+  }
+
   private void onCommit(String group) {
     CompletableFuture<Void> awaited = nextCommits.remove(group);
     if (awaited != null) {

@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * The heartbeat timer of all leaders on a node with few groups. At each beat a peer gets one
  * message, with the heartbeats for its idle followers and the answers to its own. The peer's {@link
- * HeartbeatHub} opens it.
+ * HeartbeatHub} opens it. Other systems join in through {@link NodeBeat}.
  */
 final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
 
@@ -30,6 +30,11 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
 
   /** A heartbeat or an answer. It replaces the one of its group that still waits. */
   record Carry(String peer, String group, RaftMessage message) implements Command {}
+
+  /** Another system holds a heartbeat back for the next beat. */
+  enum OthersWait implements Command {
+    INSTANCE
+  }
 
   private enum Signal implements Command {
     BEAT,
@@ -42,6 +47,7 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
   private final Set<String> leaders = new LinkedHashSet<>();
   private final Map<String, Map<String, Beat>> byPeer = new LinkedHashMap<>();
   private boolean flushScheduled;
+  private boolean othersWait;
 
   private SharedBeat(
       ActorContext<Command> context,
@@ -68,6 +74,7 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
     return newReceiveBuilder()
         .onMessage(Carry.class, this::onCarry)
         .onMessage(Remind.class, this::onRemind)
+        .onMessageEquals(OthersWait.INSTANCE, this::onOthersWait)
         .onMessageEquals(Signal.BEAT, this::onBeat)
         .onMessageEquals(Signal.FLUSH, this::onFlush)
         .build();
@@ -86,6 +93,11 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
     if (carry.message() instanceof RaftMessage.AppendEntries) {
       scheduleFlush();
     }
+    return keepBeating();
+  }
+
+  private Behavior<Command> onOthersWait() {
+    othersWait = true;
     return keepBeating();
   }
 
@@ -108,7 +120,7 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
     if (!leaders.isEmpty()) {
       leaders.forEach(group -> links.toMember(group, RaftNode.Timeout.HEARTBEAT));
       leaders.clear();
-    } else if (!byPeer.isEmpty()) {
+    } else if (!byPeer.isEmpty() || othersWait) {
       scheduleFlush();
     } else {
       timers.cancel(Signal.BEAT);
@@ -119,8 +131,10 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
   private Behavior<Command> onFlush() {
     flushScheduled = false;
     byPeer.forEach(
-        (peer, byGroup) -> links.toPeer(peer, new Bundle(List.copyOf(byGroup.values()))));
+        (peer, byGroup) -> links.toPeerAtBeat(peer, new Bundle(List.copyOf(byGroup.values()))));
     byPeer.clear();
+    othersWait = false;
+    links.afterBeat();
     return this;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.actor.testkit.typed.Effect;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,7 @@ class SharedBeatTest implements HeartbeatHub.Links {
   private static final RaftMessage ANSWER = new RaftMessage.AppendAccepted("n1", 1, 0, 0);
 
   private final List<String> sent = new ArrayList<>();
+  private int beats;
 
   @Override
   public void toPeer(String peer, HeartbeatHub.Bundle bundle) {
@@ -23,6 +25,11 @@ class SharedBeatTest implements HeartbeatHub.Links {
 
   @Override
   public void toMember(String group, RaftNode.Command message) {}
+
+  @Override
+  public void afterBeat() {
+    beats++;
+  }
 
   @Test
   void eachPeerGetsOneMessageWithAllHeartbeatsAndTheLatestAnswers() {
@@ -37,5 +44,18 @@ class SharedBeatTest implements HeartbeatHub.Links {
     beat.runOne();
 
     assertThat(sent).containsExactly("n2[a, c, d]", "n3[b]", "n2[c]");
+  }
+
+  @Test
+  void otherSystemsGetABeatThoughNoGroupNeedsOne() {
+    var beat = BehaviorTestKit.create(SharedBeat.create(this, Duration.ofMillis(100)));
+    beat.run(SharedBeat.OthersWait.INSTANCE);
+    assertThat(beats).isZero();
+
+    ((Effect.TimerScheduled<?>) beat.getEffect()).send().apply();
+    beat.runOne();
+    beat.runOne();
+
+    assertThat(beats).isEqualTo(1);
   }
 }

@@ -76,6 +76,7 @@ public final class PetalServer {
   private DiskQueue disk;
   private Server self;
   private Duties duties;
+  private Heartbeat told;
   private long ticksSinceDisk;
   private String failure = "";
   private DiskQueue.Opened opened;
@@ -273,11 +274,26 @@ public final class PetalServer {
     if (ticksSinceDisk < HANGS_AFTER * settings.ticks(settings.downAfter())) {
       long used = disk.used(KeyRange.ALL);
       long epoch = duties.map().epoch() == 0 && used > 0 ? opened.epoch() : duties.map().epoch();
-      world.broadcast(
-          PetalManager.NAME,
-          new Heartbeat(self, epoch, duties.settled(), duties.unreached(), used, disk.free()));
+      tell(new Heartbeat(self, epoch, duties.settled(), duties.unreached(), used, disk.free()));
       watcher.accept(
           new PetalStatus(duties.state(), duties.map(), used, disk.free(), managerProblem));
     }
+  }
+
+  /** The next map may wait for a heartbeat that differs from the last one. */
+  private void tell(Heartbeat heartbeat) {
+    Duration slack = isNoNews(heartbeat) ? settings.heartbeat().dividedBy(2) : Duration.ZERO;
+    told = heartbeat;
+    for (Address node : world.nodes().get()) {
+      world.network().sendWithBeat(node.of(PetalManager.NAME), heartbeat, slack);
+    }
+  }
+
+  private boolean isNoNews(Heartbeat now) {
+    return told != null
+        && now.server().equals(told.server())
+        && now.epoch() == told.epoch()
+        && now.settled().equals(told.settled())
+        && now.unreached().isEmpty();
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.net;
 
 import dev.troupe.kryo.KryoMessage;
+import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.annotation.InternalApi;
@@ -32,6 +33,17 @@ public interface Network {
 
   /** Sends a message; to an actor of this very process too. */
   void send(Address to, KryoMessage message);
+
+  /**
+   * Sends a heartbeat that has no news. Between a cluster's voters it may wait for the node's next
+   * beat, and share a message with the heartbeats of other systems.
+   *
+   * @param slack it goes at once if the beats are further apart
+   */
+  @InternalApi
+  default void sendWithBeat(Address to, KryoMessage message, Duration slack) {
+    send(to, message);
+  }
 
   /**
    * Sends a {@link Bulk} message whose bytes are still in a file, and closes them. A data
