@@ -33,7 +33,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * </pre>
  *
  * <p>An idle run asks the group nothing. Only the leader of a later term can claim a later token,
- * and by then this node's member has stepped down or is about to.
+ * and by then this node's member has stepped down or failed, or is about to.
  */
 final class SingletonHost {
   interface Command {}

@@ -58,6 +58,12 @@ final class NoticePublisher implements RaftObserver {
     onCommit.run();
   }
 
+  /** It will be a follower. Until it has recovered, subscribers would take it for the leader. */
+  @Override
+  public void failedAsLeader(String member, long term) {
+    publish(new RaftNotice.RoleTaken(group, member, RoleName.FOLLOWER, term, Optional.empty()));
+  }
+
   @Override
   public void stopped(String member, String why) {
     onStopped.run();

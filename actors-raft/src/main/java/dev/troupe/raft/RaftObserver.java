@@ -22,6 +22,9 @@ interface RaftObserver {
   /** The member has left its group, and begins to erase its state. */
   default void erases(String member) {}
 
+  /** The member has failed as the leader of this term, and may take long to recover. */
+  default void failedAsLeader(String member, long term) {}
+
   /** The member stops now, and is not started again. */
   default void stopped(String member, String why) {}
 

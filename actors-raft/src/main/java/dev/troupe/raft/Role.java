@@ -86,7 +86,7 @@ abstract class Role extends AbstractBehavior<Command> {
         .onMessage(MovableMember.Request.class, request -> request.at(this))
         .onMessage(MemberControl.Request.class, request -> request.at(this))
         .onSignal(Terminated.class, gone -> onChildStopped(gone))
-        .onSignal(PreRestart.class, signal -> onEnd())
+        .onSignal(PreRestart.class, signal -> onFailure())
         .onSignal(PostStop.class, signal -> onEnd())
         .build();
   }
@@ -423,6 +423,13 @@ abstract class Role extends AbstractBehavior<Command> {
   /** What only a leader knows. */
   protected Optional<RaftStatus.Leading> leading() {
     return Optional.empty();
+  }
+
+  private Behavior<Command> onFailure() {
+    if (name() == RoleName.LEADER) {
+      me.setup().observer().failedAsLeader(me.self(), me.state().term());
+    }
+    return onEnd();
   }
 
   private Behavior<Command> onEnd() {
