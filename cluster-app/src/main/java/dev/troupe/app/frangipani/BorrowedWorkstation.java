@@ -79,6 +79,7 @@ public final class BorrowedWorkstation implements AutoCloseable {
 
   @Override
   public void close() {
+    var unused = socket.attempt(FsReads.class, FsReads::leave);
     socket.close();
   }
 }

@@ -53,7 +53,8 @@ final class FrangipaniPart implements NodeService.Running {
     sftp =
         SftpServer.bind(
             settings, access, Users.get(node.system()), port, folder, hostKeys, this::files);
-    commands = new FsSocket(node.settings(), frangipani::mountAnother);
+    commands =
+        new FsSocket(node.settings(), () -> frangipani.mountAnother(FsSocket.settings(config)));
   }
 
   private FrangipaniFileSystem files() {

@@ -2,6 +2,7 @@ package dev.troupe.app.frangipani;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -18,4 +19,7 @@ interface FsReads {
   CompletionStage<List<String>> list(String path);
 
   CompletionStage<ByteString> read(String path);
+
+  /** The command has ended. */
+  CompletionStage<Done> leave();
 }

@@ -2,10 +2,14 @@ package dev.troupe.app.frangipani;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.OwnThread;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.socket.NodeSocket;
+import dev.troupe.app.socket.SocketClient;
 import dev.troupe.frangipani.FrangipaniClient;
+import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,16 +19,18 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.util.ByteString;
 import org.slf4j.LoggerFactory;
 
 /**
  * The {@link NodeSocket} for the commands of {@code fs} that only read. Its workstation unmounts
- * soon after the last call: if the node died with locks, others would have to wait for its lease.
+ * when a command ends: if the node died with locks, others would have to wait for its lease.
  */
 final class FsSocket implements FsReads, AutoCloseable {
 
@@ -33,8 +39,11 @@ final class FsSocket implements FsReads, AutoCloseable {
 
   static final int SMALL_FILE = 256 << 10;
 
-  /** Longer than the pause between two calls of a command. */
+  /** For a command that is killed, or waits for its reader. */
   private static final Duration LINGER = Duration.ofMillis(500);
+
+  /** The other nodes may be stopping too, and then nobody answers. */
+  private static final Duration UNMOUNT_LIMIT = Duration.ofSeconds(1);
 
   private static final int MOST_CONNECTIONS = 4;
 
@@ -47,7 +56,10 @@ final class FsSocket implements FsReads, AutoCloseable {
 
   // Guarded by this.
   private FrangipaniFileSystem files;
-  private int users; // calls that are under way, or ended less than LINGER ago
+  private int running;
+  private long ended;
+
+  private volatile CompletableFuture<Void> unmounted = CompletableFuture.completedFuture(null);
 
   FsSocket(NodeSettings node, Supplier<FrangipaniClient> mount) {
     this.mount = mount;
@@ -57,6 +69,20 @@ final class FsSocket implements FsReads, AutoCloseable {
             MOST_CONNECTIONS,
             FsReads.class,
             call -> (CompletionStage<?>) call.on(this));
+  }
+
+  /** The least cache, as it lives for moments; and no call outlasts its command's patience. */
+  static FrangipaniSettings settings(Config config) {
+    Map<String, Object> own =
+        Map.of(
+            "cache",
+            "8 MiB",
+            "max-locks",
+            MOST_ENTRIES * 2,
+            "time-limit",
+            SocketClient.LIMITS.answer());
+    return FrangipaniSettings.of(
+        ConfigFactory.parseMap(own).atPath("troupe.frangipani.workstation").withFallback(config));
   }
 
   static Path path(Path data, String node, int httpPort) {
@@ -112,44 +138,59 @@ final class FsSocket implements FsReads, AutoCloseable {
   }
 
   private <T> CompletionStage<T> answer(String path, Reading<T> reading) {
-    FrangipaniFileSystem mounted = enter();
+    FrangipaniFileSystem mounted = begin();
     try {
       return CompletableFuture.completedFuture(
           reading.from(new Entries(mounted.client()), mounted.getPath(path).toAbsolutePath()));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     } finally {
-      CompletableFuture.delayedExecutor(LINGER.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(this::leave);
+      end();
     }
   }
 
-  private synchronized FrangipaniFileSystem enter() {
+  private synchronized FrangipaniFileSystem begin() {
     if (files == null) {
       files = FrangipaniFileSystem.over(mount.get());
     }
-    users++;
+    running++;
     return files;
   }
 
-  private synchronized void leave() {
-    if (--users == 0) {
+  private synchronized void end() {
+    running--;
+    long call = ++ended;
+    CompletableFuture.delayedExecutor(LINGER.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(() -> leaveIfLast(call));
+  }
+
+  private synchronized void leaveIfLast(long call) {
+    if (call == ended) {
+      leave();
+    }
+  }
+
+  @Override
+  public synchronized CompletionStage<Done> leave() {
+    if (running == 0) {
       unmount();
     }
+    return CompletableFuture.completedFuture(Done.getInstance());
   }
 
   private synchronized void unmount() {
     FrangipaniFileSystem mounted = files;
     files = null;
     if (mounted != null) {
-      OwnThread.execute(
-          () -> {
-            try {
-              mounted.close();
-            } catch (IOException | RuntimeException e) {
-              LoggerFactory.getLogger(FsSocket.class).debug("its lease has to run out", e);
-            }
-          });
+      unmounted = CompletableFuture.runAsync(() -> close(mounted), OwnThread::execute);
+    }
+  }
+
+  private static void close(FrangipaniFileSystem mounted) {
+    try {
+      mounted.close();
+    } catch (IOException | RuntimeException e) {
+      LoggerFactory.getLogger(FsSocket.class).debug("the workstation's lease has to run out", e);
     }
   }
 
@@ -157,5 +198,6 @@ final class FsSocket implements FsReads, AutoCloseable {
   public void close() {
     socket.close();
     unmount();
+    unmounted.completeOnTimeout(null, UNMOUNT_LIMIT.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 }

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -56,7 +55,7 @@ public final class FrangipaniNode implements Extension {
   private final ClusterNode node;
   private final FrangipaniMasters masters;
   private final Optional<NodeServer> server;
-  private final Supplier<FrangipaniClient> mount;
+  private final Function<FrangipaniSettings, FrangipaniClient> mount;
   private final NodeWorkstation workstation;
 
   private FrangipaniNode(ClusterNode node, Setup setup) {
@@ -65,8 +64,8 @@ public final class FrangipaniNode implements Extension {
     masters = new FrangipaniMasters(node, setup, hints);
     server = setup.server() ? Optional.of(new NodeServer(node, setup, hints)) : Optional.empty();
     NodeWorld world = NodeWorld.real(node.network(), this::servers);
-    mount = () -> FrangipaniClient.mount(node.system(), setup.settings(), world, hints);
-    workstation = new NodeWorkstation(mount);
+    mount = settings -> FrangipaniClient.mount(node.system(), settings, world, hints);
+    workstation = new NodeWorkstation(() -> mount.apply(setup.settings()));
     node.atStop(workstation);
   }
 
@@ -117,8 +116,8 @@ public final class FrangipaniNode implements Extension {
 
   /** Starts a further workstation, for the caller to unmount. */
   @InternalApi
-  public FrangipaniClient mountAnother() {
-    return mount.get();
+  public FrangipaniClient mountAnother(FrangipaniSettings settings) {
+    return mount.apply(settings);
   }
 
   /** How this node's Petal server stands, with its map; empty on a node without one. */
