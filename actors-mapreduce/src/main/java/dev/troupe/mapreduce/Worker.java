@@ -17,6 +17,7 @@ import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -110,6 +111,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private final Map<String, Long> jobs = new TreeMap<>();
 
   private long number;
+  private Address told;
   private long begun;
   private long failed;
 
@@ -327,10 +329,11 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     return this;
   }
 
-  /** Only an idle worker's report may wait for the node's beat. */
+  /** Only an idle worker's report to a registry that knows it may wait for the node's beat. */
   private Behavior<Command> onHeartbeat() {
     Duration quarter = setup.settings().heartbeatInterval().dividedBy(4);
-    tell(List.of(), attempts.isEmpty() ? quarter : Duration.ZERO);
+    boolean waits = attempts.isEmpty() && Objects.equals(told, setup.registry().get());
+    tell(List.of(), waits ? quarter : Duration.ZERO);
     return this;
   }
 
@@ -344,6 +347,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         .accept(
             new WorkerStatus(setup.slots(), count(Running::usesSlot), jobs.size(), begun, failed));
     Address registry = setup.registry().get();
+    told = registry;
     if (registry != null) {
       setup
           .network()

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -77,6 +78,7 @@ public final class PetalServer {
   private Server self;
   private Duties duties;
   private Heartbeat told;
+  private List<Address> toldNodes;
   private long ticksSinceDisk;
   private String failure = "";
   private DiskQueue.Opened opened;
@@ -280,18 +282,20 @@ public final class PetalServer {
     }
   }
 
-  /** The next map may wait for a heartbeat that differs from the last one. */
+  /** The next map may wait for a heartbeat that differs from the last one, or goes elsewhere. */
   private void tell(Heartbeat heartbeat) {
-    Duration slack = isNoNews(heartbeat) ? settings.heartbeat().dividedBy(2) : Duration.ZERO;
+    List<Address> nodes = world.nodes().get();
+    boolean waits = nodes.equals(toldNodes) && isNoNews(heartbeat);
+    Duration slack = waits ? settings.heartbeat().dividedBy(2) : Duration.ZERO;
     told = heartbeat;
-    for (Address node : world.nodes().get()) {
+    toldNodes = nodes;
+    for (Address node : nodes) {
       world.network().sendWithBeat(node.of(PetalManager.NAME), heartbeat, slack);
     }
   }
 
   private boolean isNoNews(Heartbeat now) {
-    return told != null
-        && now.server().equals(told.server())
+    return now.server().equals(told.server())
         && now.epoch() == told.epoch()
         && now.settled().equals(told.settled())
         && now.unreached().isEmpty();
