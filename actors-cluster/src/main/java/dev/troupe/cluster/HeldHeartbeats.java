@@ -4,6 +4,7 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.NodeBeat;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -70,7 +71,7 @@ final class HeldHeartbeats implements NodeBeat.Sharer {
 
   @Override
   public void sendRest() {
-    for (String peer : holding.keySet()) {
+    for (String peer : List.copyOf(holding.keySet())) {
       holding.remove(peer).release();
     }
   }
