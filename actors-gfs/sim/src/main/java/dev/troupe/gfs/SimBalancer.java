@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.SimFiles;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 /** An operator who, in quiet, adds an empty chunkserver and has the disks balanced (§4.3). */
 final class SimBalancer {
   private static final int PERCENT = 20;
+  private static final Duration ALL_ARE_HEARD = Duration.ofMillis(300);
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -135,8 +137,7 @@ final class SimBalancer {
 
   /** After {@link Audit#awaitReplicas}, a check finds only what too few chunkservers cause. */
   void check() {
-    List<CheckedFiles> steps =
-        audit.ask(user -> user.gfs().check("/").runWith(Sink.seq(), user.system()));
+    List<CheckedFiles> steps = checkWithoutLoss();
     long chunks = steps.stream().mapToLong(CheckedFiles::chunks).sum();
     if (chunks < audit.paths().size()) {
       throw world.sim.failure(Rule.CHECKED, "it has seen only " + chunks + " chunks");
@@ -148,6 +149,17 @@ final class SimBalancer {
         throw world.sim.failure(Rule.CHECKED, file.toString());
       }
     }
+  }
+
+  /** A few lost heartbeats make the master suspect a chunkserver, which a check rightly shows. */
+  private List<CheckedFiles> checkWithoutLoss() {
+    LinkProfile usual = world.sim.network().usual();
+    world.sim.network().usual(usual.withDrop(0));
+    world.sim.runFor(ALL_ARE_HEARD);
+    List<CheckedFiles> steps =
+        audit.ask(user -> user.gfs().check("/").runWith(Sink.seq(), user.system()));
+    world.sim.network().usual(usual);
+    return steps;
   }
 
   Counts exercised() {
