@@ -730,6 +730,8 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param bytesPerSecond how fast at most, so that clients are not in its way; 0 for no bound
    * @param fromHandle the chunk that is read there: another one for a copy on write (§3.4), where
    *     {@code from} may be this chunkserver; 0 stands for {@code handle}
+   * @param life of the chunkserver that is meant; 0 for any. After a loss, a late duplicate would
+   *     make a replica of the current version that lacks what was appended since
    */
   @Growing
   record CopyReplica(
@@ -741,12 +743,27 @@ public sealed interface GfsMessage extends KryoMessage {
       Address from,
       long fromVersion,
       long bytesPerSecond,
-      long fromHandle)
+      long fromHandle,
+      long life)
       implements ReplicaOrder {
 
     /** An older master names no {@code fromHandle}. */
     public CopyReplica {
       fromHandle = fromHandle == 0 ? handle : fromHandle;
+    }
+
+    /** For any life of the chunkserver. */
+    public CopyReplica(
+        Address replyTo,
+        long id,
+        long handle,
+        long version,
+        long length,
+        Address from,
+        long fromVersion,
+        long bytesPerSecond,
+        long fromHandle) {
+      this(replyTo, id, handle, version, length, from, fromVersion, bytesPerSecond, fromHandle, 0);
     }
 
     /** Of a replica of the same chunk. */

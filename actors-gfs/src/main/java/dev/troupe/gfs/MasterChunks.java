@@ -23,6 +23,9 @@ import java.util.random.RandomGenerator;
 /** Brings chunks to new versions, as {@link NewVersion} tells. */
 final class MasterChunks {
 
+  /** In an order for a chunkserver that has gone: should it return, it refuses. */
+  private static final long NO_LIFE = -1;
+
   /** Versions under way beyond which no copy begins: their answers must fit the master's queue. */
   private static final int MOST_MOVING = 2_000;
 
@@ -274,6 +277,8 @@ final class MasterChunks {
     long rate = settings.master().copyBytesPerSecond();
     for (Address joiner : next.joiners) {
       Address from = next.sources.get(joiner.node());
+      MasterServer known = servers.get(joiner.node());
+      long life = known == null ? NO_LIFE : known.life;
       orders.ask(
           turn,
           next,
@@ -288,7 +293,9 @@ final class MasterChunks {
                   length,
                   from,
                   next.version(),
-                  next.forLease ? 0 : rate));
+                  next.forLease ? 0 : rate,
+                  next.handle(),
+                  life));
     }
     if (next.open().isEmpty()) {
       letGo(turn, next);

@@ -115,7 +115,7 @@ final class MasterCopyOnWrite {
       MasterServer from =
           holders.contains(maker) ? maker : sources.get(random.nextInt(sources.size()));
       maker.placed++;
-      order(turn, copy, maker.address, from.address, source, file.length() % file.chunkSize());
+      order(turn, copy, maker, from.address, source, file.length() % file.chunkSize());
     }
   }
 
@@ -144,7 +144,12 @@ final class MasterCopyOnWrite {
 
   /** A handle has one order on each chunkserver, so it serves as the order's number. */
   private void order(
-      MasterTurn turn, Copy copy, Address maker, Address from, MasterChunk source, long length) {
+      MasterTurn turn,
+      Copy copy,
+      MasterServer maker,
+      Address from,
+      MasterChunk source,
+      long length) {
     long handle = copy.chunk().handle();
     CopyReplica order =
         new CopyReplica(
@@ -156,12 +161,14 @@ final class MasterCopyOnWrite {
             from,
             source.settled(),
             0,
-            source.handle());
+            source.handle(),
+            maker.life);
     long limit =
         settings.master().orderTimeout().toNanos()
             + LeaseRules.copyNanos(length, settings.master().copyBytesPerSecond());
-    copy.open().put(maker.node(), new Open(maker, order, turn.nanos(), turn.nanos() + limit));
-    turn.send(maker, order);
+    copy.open()
+        .put(maker.node(), new Open(maker.address, order, turn.nanos(), turn.nanos() + limit));
+    turn.send(maker.address, order);
   }
 
   /** Returns the writer's request, to be taken up again, when its file has got the copy. */

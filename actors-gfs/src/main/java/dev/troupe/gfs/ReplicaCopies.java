@@ -4,13 +4,20 @@ import dev.troupe.gfs.GfsMessage.Bytes;
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.Refused;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The replicas that are being copied from other chunkservers (§4.3). */
 final class ReplicaCopies {
 
+  private record Made(long handle, long version) {}
+
+  private static final int MADE_KEPT = 4096;
+
   private final ChunkServerWorld world;
+  private final Set<Made> made = new LinkedHashSet<>();
 
   /** By handle. */
   private final TreeMap<Long, ReplicaCopy> copies = new TreeMap<>();
@@ -43,8 +50,26 @@ final class ReplicaCopies {
           Refusal.STALE,
           "another copy is wanted",
           () -> begin(order, world.replicas.get(order.handle())));
+    } else if (mayHaveBeenMade(order, known)) {
+      refuse(order, Refusal.STALE, "the replica may have been made and lost since this order");
     } else {
       start(order, known == null ? world.disks.choose(order.handle(), order.length()) : known.disk);
+    }
+  }
+
+  /**
+   * The order's length is that at which its version began. A second copy would pass for a whole
+   * replica, and the next version would cut the others' acknowledged appends off to match it.
+   */
+  private boolean mayHaveBeenMade(CopyReplica order, Replica known) {
+    return (known != null && known.version == order.version())
+        || (order.life() != 0 && order.life() != world.life)
+        || made.contains(new Made(order.handle(), order.version()));
+  }
+
+  void made(ReplicaCopy copy) {
+    if (made.add(new Made(copy.handle(), copy.version())) && made.size() > MADE_KEPT) {
+      made.remove(made.iterator().next());
     }
   }
 

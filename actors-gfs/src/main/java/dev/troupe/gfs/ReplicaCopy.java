@@ -228,6 +228,9 @@ final class ReplicaCopy {
         this::adopt,
         refusal -> {
           copies.ended(this);
+          if (refusal == null) {
+            copies.made(this);
+          }
           if (replica.stored() == null) {
             world.replicas.remove(handle(), replica);
           } else if (refusal != null && replica.version == version()) {

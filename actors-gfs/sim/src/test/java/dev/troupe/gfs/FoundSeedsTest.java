@@ -27,6 +27,19 @@ class FoundSeedsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(longs = 11000694)
+  void theJudgeBlamesNoCheckForAChunkserverWhoseHeartbeatsWereLost(long seed) {
+    run(seed);
+  }
+
+  /** A mistake of GFS itself, which {@link LateCopyTest} has in scripts. */
+  @ParameterizedTest
+  @ValueSource(longs = 11000704)
+  void aLateOrderToCopyCutsNoAcknowledgedRecordOff(long seed) {
+    run(seed);
+  }
+
+  @ParameterizedTest
   @ValueSource(longs = 120138)
   void theJudgeAllowsForTheLateRenameOfADeadClient(long seed) throws Exception {
     run(seed);
