@@ -80,6 +80,7 @@ class LateCopyTest {
   @Test
   void aDamagedReplicaIsNotReplacedEvenByTheOrderOfAnOlderMaster() throws IOException {
     copyAndAppend();
+    world.sim.node("n2").crash();
     restart();
     world.sim.node("n2").files().rot(FoundReplica.data(HANDLE), 5);
     ReplicaDone verified =
