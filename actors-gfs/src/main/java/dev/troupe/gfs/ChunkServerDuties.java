@@ -84,7 +84,7 @@ final class ChunkServerDuties {
     heartbeat(Duration.ZERO);
   }
 
-  /** The same, but it may wait so long for the node's beat. */
+  /** Sends a heartbeat that may wait so long for the node's beat. */
   void heartbeat(Duration slack) {
     List<Long> leases =
         world.roles.primaries().stream()

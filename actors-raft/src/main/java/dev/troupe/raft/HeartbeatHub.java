@@ -34,7 +34,7 @@ final class HeartbeatHub extends AbstractBehavior<HeartbeatHub.Command> {
     /** Sends to the hub of another node; may be lost. */
     void toPeer(String peer, Bundle bundle);
 
-    /** The same for a {@link SharedBeat}, whose message may be that of other systems too. */
+    /** Sends a {@link SharedBeat}'s bundle, which may share its message with other systems. */
     default void toPeerAtBeat(String peer, Bundle bundle) {
       toPeer(peer, bundle);
     }
