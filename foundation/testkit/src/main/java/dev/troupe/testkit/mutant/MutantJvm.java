@@ -27,9 +27,17 @@ public final class MutantJvm {
    */
   public static List<String> output(Path classes, Class<?> main, Duration limit, Object... args)
       throws IOException, InterruptedException {
+    return output(List.of(), classes, main, limit, args);
+  }
+
+  static List<String> output(
+      List<String> options, Path classes, Class<?> main, Duration limit, Object... args)
+      throws IOException, InterruptedException {
+    List<String> command = command(classes, main, args);
+    command.addAll(1, options);
     Path output = Files.createTempFile("mutant", ".out");
     Process process =
-        new ProcessBuilder(command(classes, main, args))
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

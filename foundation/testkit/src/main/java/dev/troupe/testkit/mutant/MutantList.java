@@ -6,11 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Makes each mistake of a list in turn and looks who notices it. Only a test or a simulation that
  * fails has noticed it: a probe that reaches its time limit, or breaks in another way, has shown
  * nothing, and its mistake counts as a survivor. The table is left in {@code target/mutants.md}.
+ *
+ * <p>A line "! SomeTest" or "! simulation@SEED" after a mistake names what is tried first.
  *
  * <p>With {@code -Dmutants.only=TEXT} only those whose names contain the text; {@code
  * -Dmutants.seeds=N} for another number of seeds than 200.
@@ -40,7 +43,7 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
    */
   public List<String> hunt(Path scratch) throws IOException, InterruptedException {
     if (ONLY.isEmpty()) {
-      String verdict = look(scratch.resolve("nothing"), 10);
+      String verdict = look(scratch.resolve("nothing"), 10, Witnesses.ANY);
       if (!verdict.equals(Probe.SURVIVED)) {
         throw new IllegalStateException("without a mistake: " + verdict);
       }
@@ -48,11 +51,13 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
     List<String> rows =
         new ArrayList<>(List.of("| mistake | noticed by | seed |", "| --- | --- | --- |"));
     List<String> survivors = new ArrayList<>();
+    Map<String, Witnesses> known = Witnesses.read(Files.readAllLines(file));
     for (Mutant mutant : read()) {
       if (mutant.name().contains(ONLY)) {
         Path own = scratch.resolve("mutant-" + rows.size());
         mutant.compile(own, MutantJvm.classPath());
-        String verdict = look(own.resolve("classes"), SEEDS);
+        String verdict =
+            verdict(own.resolve("classes"), known.getOrDefault(mutant.name(), Witnesses.ANY));
         System.out.println(mutant.name() + ": " + verdict);
         if (!verdict.startsWith(Probe.CAUGHT)) {
           survivors.add(mutant.name() + ": " + verdict);
@@ -71,8 +76,17 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
     return "| " + mutant.name() + " | `" + parts[0] + "`" + what + " | " + seed + " |";
   }
 
-  private String look(Path classes, int seeds) throws IOException, InterruptedException {
-    List<String> lines = MutantJvm.output(classes, probe, LIMIT, seeds);
+  /** A change of the code may have led a witness astray, so only all steps can acquit. */
+  private String verdict(Path classes, Witnesses first) throws IOException, InterruptedException {
+    String verdict = look(classes, SEEDS, first);
+    return verdict.startsWith(Probe.CAUGHT) || first.equals(Witnesses.ANY)
+        ? verdict
+        : look(classes, SEEDS, Witnesses.ANY);
+  }
+
+  private String look(Path classes, int seeds, Witnesses steps)
+      throws IOException, InterruptedException {
+    List<String> lines = MutantJvm.output(steps.jvmOptions(), classes, probe, LIMIT, seeds);
     return lines.stream() // a log may have its last word after it
         .filter(line -> line.matches("(CAUGHT by |SURVIVED|BROKEN: ).*"))
         .reduce((first, last) -> last)

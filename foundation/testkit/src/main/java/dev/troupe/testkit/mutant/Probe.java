@@ -7,7 +7,9 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPacka
 import dev.troupe.testkit.judge.Undecided;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -28,6 +30,8 @@ public final class Probe {
   /** Something without a blank, as the text that stands at a key. */
   private static final Pattern LONG_VALUE = Pattern.compile("(\\S{15})\\S{20,}(\\S{10})");
 
+  private static final Witnesses WITNESSES = Witnesses.ofThisJvm();
+
   private Probe() {}
 
   /** Something that is played with a seed. */
@@ -40,7 +44,9 @@ public final class Probe {
   /** Plays a simulation. */
   public static void simulate(String name, long seed, Play simulation) {
     try {
-      simulation.run(seed);
+      if (WITNESSES.includeSeed(name, seed)) {
+        simulation.run(seed);
+      }
     } catch (Throwable thrown) { // of whatever kind: the last line must say how it ended
       end(verdict(name, seed, thrown));
     }
@@ -95,13 +101,15 @@ public final class Probe {
    * @param without patterns of class names that are left out, as those of simulations
    */
   public static void tests(String inPackage, String... without) {
+    ClassNameFilter witnesses = name -> FilterResult.includedIf(WITNESSES.includeTest(name));
     LauncherFactory.create()
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectPackage(inPackage))
                 .filters(
                     includeClassNamePatterns(".*Test"), // and not the hunt itself
-                    excludeClassNamePatterns(without))
+                    excludeClassNamePatterns(without),
+                    witnesses)
                 .configurationParameter("junit.jupiter.execution.timeout.default", "60 s")
                 .build(),
             new TestExecutionListener() {
