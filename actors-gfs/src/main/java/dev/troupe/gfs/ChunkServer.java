@@ -30,9 +30,6 @@ import org.apache.pekko.annotation.InternalApi;
  */
 public final class ChunkServer {
 
-  /** How often it looks after what has no answer yet. */
-  private static final Duration TICK = Duration.ofMillis(100);
-
   /**
    * A disk that cannot be read at the start is tried again soon, before the master gives its
    * replicas up.
@@ -209,9 +206,9 @@ public final class ChunkServer {
       if (!world.opened) {
         return Behaviors.same();
       }
-      timers.startTimerWithFixedDelay(Timer.TICK, TICK);
+      ChunkServerTimer timer = new ChunkServerTimer(timers);
       ChunkServerDuties duties = new ChunkServerDuties(world);
-      return new ChunkServerRegistering(context, world, duties, watcher).begin();
+      return new ChunkServerRegistering(context, world, duties, timer, watcher).begin();
     }
 
     private Behavior<Command> drain(Drain drain) {

@@ -79,6 +79,16 @@ final class ChunkServerDuties {
     world.buffer.expire(world.now());
   }
 
+  /** Whether anything has to happen before the next heartbeat. */
+  boolean needTicks() {
+    return world.roles.needTicks()
+        || scrubber.needsTicks()
+        || copies.needTicks()
+        || world.buffer.bytes() > 0
+        || world.mustRegister
+        || !world.awaitingDrain.isEmpty();
+  }
+
   /** Shows the master that this chunkserver lives. */
   void heartbeat() {
     heartbeat(Duration.ZERO);

@@ -12,8 +12,9 @@ final class ChunkServerRegistering extends ChunkServerState {
       ActorContext<Command> context,
       ChunkServerWorld world,
       ChunkServerDuties duties,
+      ChunkServerTimer timer,
       Consumer<ChunkServerStatus> watcher) {
-    super(context, world, duties, watcher);
+    super(context, world, duties, timer, watcher);
     duties.reports.begin();
   }
 

@@ -24,6 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 abstract class ChunkServerState extends AbstractBehavior<Command> {
   final ChunkServerWorld world;
   final ChunkServerDuties duties;
+  private final ChunkServerTimer timer;
   private final Consumer<ChunkServerStatus> watcher;
   private long beatAt;
 
@@ -31,15 +32,17 @@ abstract class ChunkServerState extends AbstractBehavior<Command> {
       ActorContext<Command> context,
       ChunkServerWorld world,
       ChunkServerDuties duties,
+      ChunkServerTimer timer,
       Consumer<ChunkServerStatus> watcher) {
     super(context);
     this.world = world;
     this.duties = duties;
+    this.timer = timer;
     this.watcher = watcher;
   }
 
   ChunkServerState(ChunkServerState before) {
-    this(before.getContext(), before.world, before.duties, before.watcher);
+    this(before.getContext(), before.world, before.duties, before.timer, before.watcher);
   }
 
   /** Is in this state from now on, and lets the master know. */
@@ -57,11 +60,28 @@ abstract class ChunkServerState extends AbstractBehavior<Command> {
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Received.class, received -> take(received.message()))
-        .onMessage(Continue.class, this::goOn)
-        .onMessageEquals(Timer.TICK, this::tick)
-        .onMessage(Drain.class, this::drain)
+        .onMessage(Received.class, received -> awake(take(received.message())))
+        .onMessage(Continue.class, next -> awake(goOn(next)))
+        .onMessageEquals(Timer.TICK, this::onTick)
+        .onMessage(Drain.class, drain -> awake(drain(drain)))
         .build();
+  }
+
+  /** Any message may have begun work that needs ticks. */
+  private Behavior<Command> awake(Behavior<Command> next) {
+    if (duties.needTicks()) {
+      timer.onWork();
+    }
+    return next;
+  }
+
+  private Behavior<Command> onTick() {
+    timer.onTick();
+    Behavior<Command> next = tick();
+    if (!duties.needTicks()) {
+      timer.restFor(world.settings.heartbeat().minusNanos(world.now() - beatAt));
+    }
+    return next;
   }
 
   private Behavior<Command> take(ToChunkServer message) {

@@ -108,6 +108,10 @@ final class ReplicaCopies {
     }
   }
 
+  boolean needTicks() {
+    return !copies.isEmpty();
+  }
+
   void tick() {
     all().forEach(ReplicaCopy::tick);
   }

@@ -50,6 +50,10 @@ final class ReplicaRoles {
         .forEach(replica -> replica.primary.tick());
   }
 
+  boolean needTicks() {
+    return !ordering.isEmpty();
+  }
+
   /** Whether all that was ordered as a primary is finished. */
   boolean areIdle() {
     return ordering.stream().allMatch(ReplicaRoles::isIdle);

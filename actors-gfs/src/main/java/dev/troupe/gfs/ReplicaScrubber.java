@@ -79,6 +79,11 @@ final class ReplicaScrubber {
         });
   }
 
+  /** The next pass begins with the tick of a heartbeat. */
+  boolean needsTicks() {
+    return working > 0 || cursor.handle() != ScrubCursor.END;
+  }
+
   void tick() {
     long now = world.now();
     double perNano = world.disks.serving().size() * (settings.scrubBytesPerSecond() / SECOND);

@@ -29,6 +29,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Looks after a node's members of the groups that can move. Every node has such a member of each
@@ -46,6 +47,8 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
 
   private record Tick() implements Command {}
 
+  private record Sharded() implements Command {}
+
   private record Status(RaftStatus status) implements Command {}
 
   private record MoveEnded(String group) implements Command {}
@@ -56,6 +59,7 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
 
   private record Whereabouts(Map<String, String> addresses, Optional<String> leader) {}
 
+  private final TimerScheduler<Command> timers;
   private final Groups groups;
   private final HostSetup setup;
   private final GroupCalls calls;
@@ -70,28 +74,36 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
   private boolean reporting;
   private boolean wasAsked;
 
-  private GroupHost(ActorContext<Command> context, Groups groups, HostSetup setup) {
+  private GroupHost(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      Groups groups,
+      HostSetup setup) {
     super(context);
+    this.timers = timers;
     this.groups = groups;
     this.setup = setup;
     this.calls = new GroupCalls(groups, Runnable::run);
     this.statusTo = context.messageAdapter(RaftStatus.class, Status::new);
     this.heartbeats = new Heartbeats(setup.name(), setup.settings().replaceAfter());
     this.spreading = new LeaderSpreading(setup.name());
+    if (hasWork() || groups.isSharded()) {
+      keepTicking();
+    } else {
+      context.pipeToSelf(groups.whenSharded(), (done, never) -> new Sharded());
+    }
   }
 
   static Behavior<Command> create(Groups groups, HostSetup setup) {
     return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
-          return Behaviors.setup(context -> new GroupHost(context, groups, setup));
-        });
+        timers -> Behaviors.setup(context -> new GroupHost(context, timers, groups, setup)));
   }
 
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(Tick.class, tick -> act(this::onTick))
+        .onMessage(Sharded.class, sharded -> act(this::keepTicking))
         .onMessage(Heartbeat.class, beat -> act(() -> onHeartbeat(beat)))
         .onMessage(View.class, view -> act(() -> onView(view)))
         .onMessage(Status.class, own -> act(() -> onStatus(own.status())))
@@ -116,6 +128,13 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
         || tellsVoters()
         || !setup.members().isEmpty()
         || !groups.hosting().nodes().isEmpty();
+  }
+
+  /** A voter whose store has one group needs no tick until another node asks it. */
+  private void keepTicking() {
+    if (!timers.isTimerActive(new Tick())) {
+      timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
+    }
   }
 
   private void onTick() {
@@ -176,6 +195,7 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
     if (setup.votes()) {
       if (!wasAsked) {
         wasAsked = true;
+        keepTicking();
         heartbeats.add(heartbeat(), calls.now());
       }
       heartbeats.add(beat, calls.now());
