@@ -38,6 +38,12 @@ public final class NodeLauncher {
    */
   private static final List<String> OF_LINUX = List.of("-XX:+UseTransparentHugePages");
 
+  /**
+   * A node's classes stay. With the default of 21 MiB the JVM would collect the whole heap to look
+   * for unused ones, which stops all nodes during their first job.
+   */
+  private static final String ROOM_FOR_CLASSES = "-XX:MetaspaceSize=96m";
+
   /** Huge pages outside the heap too, for a chunkserver's direct writes; from glibc 2.35 on. */
   private static final String HUGE_BUFFERS = "glibc.malloc.hugetlb=1";
 
@@ -144,6 +150,7 @@ public final class NodeLauncher {
     List<String> all = new ArrayList<>(OF_ALL);
     all.addAll(System.getProperty("os.name").equals("Linux") ? OF_LINUX : List.of());
     all.addAll(OF_G1);
+    all.add(ROOM_FOR_CLASSES);
     all.addAll(declared.isEmpty() ? LESS_INLINING : declared);
     all.add("-XX:CompileCommand=quiet");
     // C2 gives up at once, and C1's code stays. "exclude" would leave them to the interpreter.

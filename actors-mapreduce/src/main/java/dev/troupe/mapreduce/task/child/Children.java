@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ final class Children implements JobProcesses {
 
   private static final Logger LOG = LoggerFactory.getLogger(Children.class);
 
-  /** Longer than the usual pause between two tasks of a job. */
+  /** Leaves the processors to the command that reports a job's end. */
   private static final Duration IDLE = Duration.ofSeconds(1);
 
   /** Jobs that take turns in a slot keep their JVMs, but memory must not grow with their number. */
@@ -41,6 +42,9 @@ final class Children implements JobProcesses {
 
   /** The job of each JVM that runs a task, or has loaded a job's classes. */
   private final Map<ChildProcess, String> jobs = new ConcurrentHashMap<>();
+
+  /** The jobs that have run a task here, and have not ended. */
+  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
 
   private int busy;
   private int busyAndWarm;
@@ -118,6 +122,7 @@ final class Children implements JobProcesses {
 
   void assign(ChildProcess child, String job) {
     jobs.put(child, job);
+    underWay.add(job);
   }
 
   private void release(ChildProcess child) {
@@ -151,6 +156,7 @@ final class Children implements JobProcesses {
   }
 
   void endJob(String job) {
+    underWay.remove(job);
     end(
         one ->
             isWarm(one)
@@ -174,9 +180,13 @@ final class Children implements JobProcesses {
 
   /** Has the warm ones rehearse, unless that would take processors from a job. */
   synchronized void rehearseIfIdle(ChildOrder order, long now) {
-    if (busy == 0 && now - lastBusy > IDLE.toNanos()) {
+    if (busy == 0 && underWay.isEmpty() && now - lastBusy > IDLE.toNanos()) {
       idle.stream().filter(Children::isWarm).forEach(one -> one.child.rehearseOnce(order));
     }
+  }
+
+  synchronized boolean isEmpty() {
+    return busy == 0 && idle.isEmpty();
   }
 
   /** Ends those that have waited long enough, and cleans up after those that have died. */

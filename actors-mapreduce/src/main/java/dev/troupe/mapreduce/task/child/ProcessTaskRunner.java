@@ -28,6 +28,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -62,9 +64,11 @@ public final class ProcessTaskRunner implements TaskRunner {
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> daemon(task, "troupe-task"));
   private final ScheduledExecutorService watch =
-      Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "troupe-task-watch"));
+      new ScheduledThreadPoolExecutor(
+          1, task -> daemon(task, "troupe-task-watch"), new ThreadPoolExecutor.DiscardPolicy());
 
-  private final ScheduledFuture<?> checks;
+  /** Null while there is neither an attempt nor a child. Belongs to the thread of the watch. */
+  private ScheduledFuture<?> checks;
 
   /** Keeps small files of its own in this folder, which it makes if need be. */
   public ProcessTaskRunner(Path folder, ChildSettings settings) throws IOException {
@@ -99,8 +103,6 @@ public final class ProcessTaskRunner implements TaskRunner {
             new ChildCommand(classPath),
             settings.keepIdle(),
             keepWarm);
-    long interval = settings.checkInterval().toMillis();
-    checks = watch.scheduleWithFixedDelay(this::check, interval, interval, TimeUnit.MILLISECONDS);
   }
 
   private static OutputStream logInFolder(AttemptId attempt, Path folder) throws IOException {
@@ -157,6 +159,7 @@ public final class ProcessTaskRunner implements TaskRunner {
     attempts.put(id, attempt);
     CompletableFuture<T> done = new CompletableFuture<>();
     try {
+      watch.execute(this::scheduleChecks);
       threads.execute(
           () -> {
             ChildAnswer answer = run(attempt, () -> logs.open(id, folder));
@@ -223,12 +226,25 @@ public final class ProcessTaskRunner implements TaskRunner {
     }
   }
 
+  /** Starts or ends the checks, after the attempts or the children have changed. */
+  private void scheduleChecks() {
+    boolean needed = !attempts.isEmpty() || !children.isEmpty();
+    if (needed && checks == null) {
+      long interval = settings.checkInterval().toMillis();
+      checks = watch.scheduleWithFixedDelay(this::check, interval, interval, TimeUnit.MILLISECONDS);
+    } else if (!needed && checks != null) {
+      checks.cancel(false);
+      checks = null;
+    }
+  }
+
   private void check() {
     long now = System.nanoTime();
     try {
       attempts.values().forEach(attempt -> attempt.check(now));
       children.endExpired(now);
       children.rehearseIfIdle(ChildOrder.toRehearse(settings.engine(), lastHadTables), now);
+      scheduleChecks();
     } catch (RuntimeException e) {
       // Whatever it was, the other attempts are looked after the next time.
       LOG.warn("Child JVMs could not be looked after", e);
@@ -255,12 +271,15 @@ public final class ProcessTaskRunner implements TaskRunner {
 
   @Override
   public void endJob(String job) {
-    threads.execute(() -> children.endJob(job));
+    threads.execute(
+        () -> {
+          children.endJob(job);
+          watch.execute(this::scheduleChecks);
+        });
   }
 
   @Override
   public void close() {
-    checks.cancel(false);
     watch.shutdown();
     threads.shutdown();
     attempts.values().forEach(ProcessTaskRunner::stop);

@@ -175,7 +175,7 @@ class WarmChildrenTest {
   }
 
   @Test
-  void noJvmRehearsesWhileATaskRuns() throws Exception {
+  void noJvmRehearsesWhileAJobRuns() throws Exception {
     start(LONG);
     Path parent = folder.resolve("children");
     Children children = new Children(parent, new ChildCommand(List.of()), LONG, LONG);
@@ -183,12 +183,16 @@ class WarmChildrenTest {
     ChildProcess busy = children.take(Optional.of("job"), 32);
     try {
       children.endJob("another");
-      for (int look = 0; look < 150; look++) {
+      for (int look = 0; look < 200; look++) {
+        if (look == 150) { // its task ends, and it goes on elsewhere
+          children.assign(busy, "job");
+          children.giveBack(Optional.of("job"), busy, true);
+        }
         children.rehearseIfIdle(order, System.nanoTime() + LONG.toNanos());
         assertThat(rehearses()).isFalse();
         Thread.sleep(20);
       }
-      children.giveBack(Optional.of("job"), busy, true);
+      children.endJob("job");
       Scripts.await(
           "a rehearsal",
           () -> {
