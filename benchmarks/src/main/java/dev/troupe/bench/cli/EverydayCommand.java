@@ -61,6 +61,13 @@ final class EverydayCommand implements Callable<Integer> {
   private int idle;
 
   @Option(
+      names = "--kills",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Kills of the leader in each run (default: ${DEFAULT-VALUE}).")
+  private int kills;
+
+  @Option(
       names = "--runs",
       paramLabel = "N",
       defaultValue = "1",
@@ -72,6 +79,7 @@ final class EverydayCommand implements Callable<Integer> {
     reporting.within("--files", files, 1, 40_000);
     reporting.within("--rest", rest, 0, Bounds.MAX_SECONDS);
     reporting.within("--idle", idle, 1, Bounds.MAX_SECONDS);
+    reporting.within("--kills", kills, 0, 1_000);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     Checkout ours = new Checkout("this one", Launcher.path(spec));
     List<Checkout> both = List.of(other(ours), ours);
@@ -81,7 +89,8 @@ final class EverydayCommand implements Callable<Integer> {
     }
     reporting.begin();
     Stints stints = new Stints(ours.name(), beside);
-    var plan = new EverydayTurn.Plan(Duration.ofSeconds(rest), Duration.ofSeconds(idle), files);
+    var plan =
+        new EverydayTurn.Plan(Duration.ofSeconds(rest), Duration.ofSeconds(idle), files, kills);
     for (int run = 0; run < runs; run++) {
       for (Checkout checkout : both) {
         new EverydayTurn(
@@ -104,7 +113,9 @@ final class EverydayCommand implements Callable<Integer> {
     reporting.end(
         NAME,
         EverydayTable.of(stints, ours.name(), beside),
-        Map.of("beside", beside, "files", files, "rest", rest, "idle", idle, "runs", runs),
+        Map.of(
+            "beside", beside, "files", files, "rest", rest, "idle", idle, "kills", kills, "runs",
+            runs),
         stints.summary(),
         stints.samples());
     return 0;

@@ -32,7 +32,7 @@ public final class EverydayTurn {
    *
    * @param rest between the start and the idle work
    */
-  public record Plan(Duration rest, Duration idle, int files) {}
+  public record Plan(Duration rest, Duration idle, int files, int kills) {}
 
   private interface Step {
     void run() throws IOException, InterruptedException;
@@ -71,8 +71,13 @@ public final class EverydayTurn {
       // The JIT compilers go on for seconds, which would count for the next work.
       Thread.sleep(plan.idle().toMillis());
       putFiles();
-      Thread.sleep(plan.idle().toMillis() / 2);
-      killLeader();
+      for (int kill = 0; kill < plan.kills(); kill++) {
+        if (kill > 0) {
+          nodes.revive();
+        }
+        Thread.sleep(plan.idle().toMillis() / 2);
+        killLeader(kill);
+      }
     }
     Folders.delete(nodes.folder());
   }
@@ -119,7 +124,7 @@ public final class EverydayTurn {
         nodes.troupe(LIMIT, "gfs", "cat", "/counts/part-*").lines().sorted().toList());
   }
 
-  private void killLeader() throws IOException, InterruptedException {
+  private void killLeader(int number) throws IOException, InterruptedException {
 
     List<ProcessHandle> survivors = processes();
     List<Endpoint> followers = new ArrayList<>();
@@ -137,7 +142,7 @@ public final class EverydayTurn {
     }
     survivors.removeAll(leaders);
     try (StoreClient store = new StoreClient(followers, Optional.empty(), Duration.ofMinutes(1))) {
-      store.write("SET", "before", "1");
+      store.write("SET", "before" + number, "1");
       Stint pause =
           new StopWatch(survivors)
               .time(
@@ -145,9 +150,9 @@ public final class EverydayTurn {
                   none -> {
                     leaders.get(0).destroyForcibly();
                     Thread.sleep(20); // a dying leader might answer one more write
-                    store.write("SET", "after", "1");
+                    store.write("SET", "after" + number, "1");
                   });
-      expect(2L, store.read("EXISTS", "before", "after"));
+      expect(2L, store.read("EXISTS", "before" + number, "after" + number));
       results.accept(new Work("pause after a kill", "kill"), pause);
     }
   }
