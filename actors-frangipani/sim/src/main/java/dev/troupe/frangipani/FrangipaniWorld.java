@@ -10,6 +10,7 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeWorld;
 import dev.troupe.net.sim.FilteredNetwork;
+import dev.troupe.net.sim.HoldingNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.net.sim.WatchedNetwork;
 import dev.troupe.replicated.RaftSingleton;
@@ -131,11 +132,12 @@ final class FrangipaniWorld implements AutoCloseable {
           FrangipaniSettings settings =
               FrangipaniSettings.of(context.getSystem().settings().config());
           NodeWorld world = world(node);
+          Network holding = HoldingNetwork.bySeed(sim.seed(), world.network(), context.getSystem());
           context.watch(
               context.spawn(
                   PetalServer.create(
                       settings.petal(),
-                      world,
+                      new NodeWorld(holding, world.clock(), world.random(), world.nodes()),
                       () -> disks.get(name).open(node.files()),
                       status -> {}),
                   PetalServer.NAME));

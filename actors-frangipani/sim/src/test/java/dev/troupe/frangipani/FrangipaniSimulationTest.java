@@ -2,6 +2,7 @@ package dev.troupe.frangipani;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.net.sim.HoldingNetwork;
 import dev.troupe.testkit.mutant.Mutant;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.SimSeeds;
@@ -49,5 +50,10 @@ class FrangipaniSimulationTest {
     for (Mutant mutant : MutantHunt.MISTAKES.read()) {
       assertThat(mutant.source()).contains(mutant.instead());
     }
+  }
+
+  @Test
+  void aRunHoldsWhileHeartbeatsWaitForTheBeat() {
+    assertThat(SIMULATION.run(HoldingNetwork.FIRST_SEED + 1).answered()).isPositive();
   }
 }

@@ -7,6 +7,7 @@ import dev.troupe.gfs.disk.SimulatedFolder;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
+import dev.troupe.net.sim.HoldingNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
@@ -193,7 +194,7 @@ final class GfsWorld implements AutoCloseable {
                       ChunkServerSettings.of(
                           ConfigFactory.parseMap(Map.of("troupe.gfs.chunkserver.rack", rack))
                               .withFallback(config)),
-                      watched(network),
+                      HoldingNetwork.bySeed(sim.seed(), watched(network), context.getSystem()),
                       network,
                       world.random(),
                       chunkServers.folders(world.nodeName()),

@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.troupe.net.sim.HoldingNetwork;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.SimSeeds;
@@ -11,6 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,5 +48,10 @@ class GfsSimulationTest {
     assertThat(EXERCISED).as("runs without a failure").hasSizeGreaterThanOrEqualTo(SEEDS);
     Counts all = EXERCISED.stream().reduce(Counts.NONE, Counts::plus);
     assertThat(all.byName()).allSatisfy((what, count) -> assertThat(count).as(what).isPositive());
+  }
+
+  @Test
+  void aRunHoldsWhileHeartbeatsWaitForTheBeat() throws Exception {
+    assertThat(run(HoldingNetwork.FIRST_SEED + 1).calls()).isGreaterThan(200);
   }
 }

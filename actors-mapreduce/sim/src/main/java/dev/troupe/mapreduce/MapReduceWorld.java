@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.InProcessRunner;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
+import dev.troupe.net.sim.HoldingNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
@@ -217,7 +218,7 @@ final class MapReduceWorld implements AutoCloseable {
                           settings,
                           clock,
                           world.random(),
-                          network,
+                          HoldingNetwork.bySeed(sim.seed(), network, system),
                           MapReduceWorld::registry,
                           files,
                           runner,

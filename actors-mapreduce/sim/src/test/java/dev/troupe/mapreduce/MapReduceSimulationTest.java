@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.troupe.net.sim.HoldingNetwork;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.SimSeeds;
@@ -11,6 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -45,5 +47,10 @@ class MapReduceSimulationTest {
     assertThat(EXERCISED).as("runs without a failure").hasSizeGreaterThanOrEqualTo(SEEDS);
     Counts all = EXERCISED.stream().reduce(Counts.NONE, Counts::plus);
     assertThat(all.byName()).allSatisfy((what, count) -> assertThat(count).as(what).isPositive());
+  }
+
+  @Test
+  void aRunHoldsWhileHeartbeatsWaitForTheBeat() throws Exception {
+    assertThat(run(HoldingNetwork.FIRST_SEED + 1).calls()).isGreaterThan(5);
   }
 }
