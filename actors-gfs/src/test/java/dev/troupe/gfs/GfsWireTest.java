@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoTables;
+import dev.troupe.net.Address;
 import dev.troupe.net.NetKryo;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,5 +103,14 @@ class GfsWireTest {
           .ignoringFields("handleBounds") // younger than the samples
           .isEqualTo(samples.get(parts[0]));
     }
+  }
+
+  @Test
+  void anOrderToCopyFromAMasterOf08f2418dIsForAnyLife() {
+    String bytes = "d602141d000000096eb1686f73f4026766f302040608096eb1686f73f4026766f30a0c0e";
+    Address node = new Address("n1", "host", 1, "gfs");
+
+    assertThat(CODEC.fromBytes(HexFormat.of().parseHex(bytes)))
+        .isEqualTo(new GfsMessage.CopyReplica(node, 1, 2, 3, 4, node, 5, 6, 7, 0));
   }
 }

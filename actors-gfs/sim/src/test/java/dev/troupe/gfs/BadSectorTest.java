@@ -170,6 +170,8 @@ class BadSectorTest {
     assertThat(FoundReplica.of(files(), handle).bytes()).isEqualTo(content);
     assertThat(folder().badReads()).as("the disk is spared").isBetween(2L, 12L);
 
+    // The master would also learn the version from the refusal of its order to delete the replica.
+    world.lose((to, message) -> message instanceof GfsMessage.ReplicaDone);
     folder().unblock(file(handle, data));
     world.sim.runFor(LONG);
 
@@ -307,5 +309,13 @@ class BadSectorTest {
     world.sim.runFor(LONG);
     assertThat(holders("/a")).hasSize(2).doesNotContain(victim);
     assertRead("/a");
+  }
+
+  @Test
+  void aReaderOfWholeBlocksTakesNoFlippedBit_5_2() throws IOException {
+    long handle = putBlocks(1);
+    files().rot(file(handle, true), BLOCK + 1_000);
+
+    assertThat(failsSoon(user -> SimUser.whole(user, "/a"))).hasMessageContainingAll("/a", victim);
   }
 }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -50,6 +51,9 @@ final class ChunkServerSim implements AutoCloseable {
   /** What answers to heartbeats say is to be deleted. */
   List<ReplicaReport> garbage = List.of();
 
+  /** Chunkservers whose disks never end what they are given. */
+  final List<String> hangingDisks = new ArrayList<>();
+
   /** Chunkservers that have answered {@link #drain}. */
   final List<String> drained = new ArrayList<>();
 
@@ -77,16 +81,22 @@ final class ChunkServerSim implements AutoCloseable {
     return Behaviors.setup(
         context -> {
           drainers.put(world.nodeName(), context.spawn(drainer(world.nodeName()), "drainer"));
+          Executor disk =
+              context
+                  .getSystem()
+                  .dispatchers()
+                  .lookup(DispatcherSelector.fromConfig("troupe.gfs.chunkserver.disk-dispatcher"));
           return ChunkServer.create(
               ChunkServerSettings.of(DEFAULTS),
               net,
               net,
               world.random(),
               new SimulatedFolder(world.files(), DISK_BYTES),
-              context
-                  .getSystem()
-                  .dispatchers()
-                  .lookup(DispatcherSelector.fromConfig("troupe.gfs.chunkserver.disk-dispatcher")),
+              work -> {
+                if (!hangingDisks.contains(world.nodeName())) {
+                  disk.execute(work);
+                }
+              },
               status -> {});
         });
   }

@@ -15,6 +15,7 @@ import dev.troupe.gfs.GfsMessage.RevokeLease;
 import dev.troupe.gfs.GfsMessage.TakeVersion;
 import dev.troupe.gfs.GfsMessage.Written;
 import dev.troupe.gfs.disk.Checksums;
+import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.SimFiles;
 import java.io.IOException;
@@ -420,5 +421,19 @@ class ChunkServerTest {
         .extracting("refusal", "length")
         .containsExactly(null, 1_000L);
     assertOnAll(bytes(1_000), 0);
+  }
+
+  @Test
+  void aPrimaryAnswersOnlyWhenItsOwnDiskHasTheWrite_3_1() {
+    DataId data = world.push(bytes(10), ALL);
+    world.hangingDisks.add("n1");
+
+    world.tell(
+        "n1",
+        new GfsMessage.Write(world.client, world.nextId(), HANDLE, 1, data, GfsLimits.APPEND));
+    world.sim.runFor(Duration.ofSeconds(1));
+
+    assertThat(FoundReplica.of(world.sim.node("n2").files(), HANDLE).bytes()).hasSize(10);
+    assertThat(world.got).noneMatch(Written.class::isInstance);
   }
 }

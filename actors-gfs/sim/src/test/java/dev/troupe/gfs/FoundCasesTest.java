@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -353,5 +354,47 @@ class FoundCasesTest {
 
     assertThat(holders()).isEqualTo(kept);
     assertThat(text()).isEqualTo(TEXT);
+  }
+
+  /** So many records wait that the appender goes on without gathering more. */
+  @Test
+  void theRecordsBehindOneThatIsFoundInAFullChunkAreWrittenOnce() {
+    ByteString quarter = ByteString.fromString("x".repeat(900));
+    int chunks = 21;
+    AtomicBoolean full = new AtomicBoolean();
+    world.lose(
+        (to, message) -> {
+          if (message instanceof GfsMessage.Refused no && no.why() == Refusal.CHUNK_FULL) {
+            full.set(true);
+          }
+          return message instanceof GfsMessage.Written written
+              && written.offset() > 3L * quarter.size()
+              && !full.get();
+        });
+    runFor(1_000);
+
+    for (int i = 1; i < 4 * chunks; i++) {
+      GfsWorld.on(world.sim.node("user"), user -> user.gfs().append("/log", quarter));
+    }
+    audit.ask(user -> user.gfs().append("/log", quarter));
+
+    assertThat(replicasOf("s1")).hasSize(chunks);
+    assertThat(audit.<List<String>>ask(user -> SimUser.all(user, "/log"))).hasSize(4 * chunks);
+  }
+
+  @Test
+  void aReplicaThatOnlyAHeartbeatHasNamedIsNoGoodOneOfANewChunk() {
+    Address address = ChunkServerSim.server("s1");
+    MasterServer server = new MasterServer(address, 1, "", new ReplicaTable());
+    MasterChunk chunk = new MasterChunk(7, 1, 0, 1, 0);
+
+    server.heard(
+        new Heartbeat(address, 1, 0, 1, 0, List.of(), List.of(), false, List.of(chunk.handle())),
+        0,
+        handle -> {});
+    assertThat(server.hasGood(chunk)).isFalse();
+
+    server.keep(new ReplicaReport(chunk.handle(), 1, 0));
+    assertThat(server.hasGood(chunk)).isTrue();
   }
 }

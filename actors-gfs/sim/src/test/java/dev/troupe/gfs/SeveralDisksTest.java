@@ -125,6 +125,8 @@ class SeveralDisksTest {
     awaitFailed(true, false);
     world.sim.runFor(Duration.ofSeconds(1));
 
+    // The master would also learn the versions from the refusals of its orders to delete.
+    world.lose((to, message) -> message instanceof GfsMessage.ReplicaDone);
     first.health = Health.GOOD;
 
     awaitFailed(false, false);

@@ -188,6 +188,16 @@ class SnapshotTest {
     assertThat(world.sim.now().minus(before)).isLessThan(Duration.ofMillis(200));
   }
 
+  @Test
+  void aCutFileHasANewIdAndALongerOneKeepsIt() {
+    put("/file", "abc");
+    FileStatus longer = audit.ask(user -> appendTo(user, "/file", "d"));
+    FileStatus cut = audit.ask(user -> user.gfs().truncate("/file", 1));
+    FileStatus continued = audit.ask(user -> appendTo(user, "/file", "e"));
+
+    assertThat(cut.fileId()).isNotEqualTo(longer.fileId()).isEqualTo(continued.fileId());
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, CHUNK - 1, CHUNK, CHUNK + 1, 2 * CHUNK + 7})
   void aFileIsCutAndContinuedAtAnyLength(int length) {
@@ -323,5 +333,15 @@ class SnapshotTest {
     assertThat(refusal(it -> appendTo(it, "/log", "x"))).isEqualTo(Refusal.BAD_REQUEST);
     assertThat(refusal(it -> it.gfs().truncate("/f/file", 5))).isEqualTo(Refusal.BAD_REQUEST);
     assertThat(refusal(it -> it.gfs().truncate("/f/file", -1))).isEqualTo(Refusal.BAD_REQUEST);
+  }
+
+  @Test
+  void aSnapshotWhoseStepsEndBetweenFilesHasThemAll() {
+    List<String> names = List.of("a", "b", "c", "d");
+    names.forEach(name -> put("/tree/" + name, name));
+
+    snapshot("/tree", "/copy");
+
+    assertThat(names).map(name -> text("/copy/" + name)).isEqualTo(names);
   }
 }

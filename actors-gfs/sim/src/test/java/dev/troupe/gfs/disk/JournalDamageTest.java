@@ -61,6 +61,13 @@ class JournalDamageTest {
   }
 
   @Test
+  void aMarkIsDurableWithoutALaterSync() throws IOException {
+    disk = SimFiles.standalone(1);
+    new TornMarks(new SimulatedFolder(disk, 1 << 30)).add(List.of(1L));
+    assertThat(disk.durable(FileNames.of(1) + FileNames.TORN)).isNotNull();
+  }
+
+  @Test
   void theMarksAreDurableBeforeTheJournalIsSetAside() throws IOException {
     losePowerAfterAnAppend();
     disk.rot(SEGMENT, 0);
