@@ -28,6 +28,9 @@ final class Children implements JobProcesses {
   /** Leaves the processors to the command that reports a job's end. */
   private static final Duration IDLE = Duration.ofSeconds(1);
 
+  /** A job without a task here for so long runs elsewhere, or its end was never told. */
+  static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
   /** Jobs that take turns in a slot keep their JVMs, but memory must not grow with their number. */
   private static final int IDLE_FOR_EACH_SLOT = 4;
 
@@ -43,7 +46,7 @@ final class Children implements JobProcesses {
   /** The job of each JVM that runs a task, or has loaded a job's classes. */
   private final Map<ChildProcess, String> jobs = new ConcurrentHashMap<>();
 
-  /** The jobs that have run a task here, and have not ended. */
+  /** The jobs that have lately run a task here, and have not ended. */
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
 
   private int busy;
@@ -180,6 +183,9 @@ final class Children implements JobProcesses {
 
   /** Has the warm ones rehearse, unless that would take processors from a job. */
   synchronized void rehearseIfIdle(ChildOrder order, long now) {
+    if (busy == 0 && now - lastBusy > LONGEST_PAUSE.toNanos()) {
+      underWay.clear();
+    }
     if (busy == 0 && underWay.isEmpty() && now - lastBusy > IDLE.toNanos()) {
       idle.stream().filter(Children::isWarm).forEach(one -> one.child.rehearseOnce(order));
     }

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** JVMs that start before their job, in a folder with a colon in its name. */
 @Timeout(120)
@@ -174,8 +176,9 @@ class WarmChildrenTest {
     assertThat(runFromJar("second", BadMappers.CountsRuns.class)).containsKey("runs 2");
   }
 
-  @Test
-  void noJvmRehearsesWhileAJobRuns() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noJvmRehearsesWhileAJobRuns(boolean itsEndIsTold) throws Exception {
     start(LONG);
     Path parent = folder.resolve("children");
     Children children = new Children(parent, new ChildCommand(List.of()), LONG, LONG);
@@ -188,15 +191,19 @@ class WarmChildrenTest {
           children.assign(busy, "job");
           children.giveBack(Optional.of("job"), busy, true);
         }
-        children.rehearseIfIdle(order, System.nanoTime() + LONG.toNanos());
+        children.rehearseIfIdle(order, System.nanoTime() + Duration.ofSeconds(2).toNanos());
         assertThat(rehearses()).isFalse();
         Thread.sleep(20);
       }
-      children.endJob("job");
+      if (itsEndIsTold) {
+        children.endJob("job");
+      }
+      Duration pause = itsEndIsTold ? Duration.ofSeconds(2) : Children.LONGEST_PAUSE;
+      long later = System.nanoTime() + pause.toNanos();
       Scripts.await(
           "a rehearsal",
           () -> {
-            children.rehearseIfIdle(order, System.nanoTime());
+            children.rehearseIfIdle(order, later);
             return rehearses();
           });
     } finally {
