@@ -68,8 +68,7 @@ public final class EverydayTurn {
           () -> Thread.sleep(plan.idle().toMillis()));
       list();
       countWords();
-      // The JIT compilers go on for seconds, which would count for the next work.
-      Thread.sleep(plan.idle().toMillis());
+      awaitCompilers();
       putFiles();
       for (int kill = 0; kill < plan.kills(); kill++) {
         if (kill > 0) {
@@ -80,6 +79,11 @@ public final class EverydayTurn {
       }
     }
     Folders.delete(nodes.folder());
+  }
+
+  /** The JIT compilers go on for seconds after a work, which would count for the next one. */
+  private void awaitCompilers() throws InterruptedException {
+    Thread.sleep(plan.idle().toMillis());
   }
 
   private void list() throws IOException, InterruptedException {
@@ -115,6 +119,7 @@ public final class EverydayTurn {
   private void countWords() throws IOException, InterruptedException {
     Path line = Files.writeString(nodes.folder().resolve("line"), "to be or not to be\n");
     nodes.troupe(LIMIT, "gfs", "put", line.toString(), "/line");
+    awaitCompilers();
     measure(
         new Work("first word count", "job"),
         1,
