@@ -315,6 +315,7 @@ class KilledMidwayTest {
   void closingEndsTheThreadsAndFreesWhatTheTasksHeld() throws InterruptedException {
     List<Thread> threads = new ArrayList<>();
     List<WeakReference<Object>> held = new ArrayList<>();
+    List<Object> older = new ArrayList<>(List.of(new Object()));
     for (int run = 0; run < 3; run++) {
       playAndClose(threads, held);
     }
@@ -324,7 +325,12 @@ class KilledMidwayTest {
       assertThat(thread.isAlive()).isFalse();
     }
     try {
-      System.gc();
+      // The JVM skips a collection while another thread is in a critical native call.
+      WeakReference<Object> garbage = new WeakReference<>(older.remove(0));
+      for (int asked = 0; !garbage.refersTo(null); asked++) {
+        assertThat(asked).as("requests for a collection").isLessThan(1_000);
+        System.gc();
+      }
       assertThat(held).allMatch(reference -> reference.refersTo(null));
     } finally {
       Reference.reachabilityFence(threads); // a thread that has ended keeps nothing alive
