@@ -330,6 +330,7 @@ class KilledMidwayTest {
       for (int asked = 0; !garbage.refersTo(null); asked++) {
         assertThat(asked).as("requests for a collection").isLessThan(1_000);
         System.gc();
+        Thread.sleep(10); // a skipped one returns at once
       }
       assertThat(held).allMatch(reference -> reference.refersTo(null));
     } finally {
