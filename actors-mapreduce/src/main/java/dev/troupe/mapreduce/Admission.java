@@ -61,6 +61,10 @@ final class Admission {
         new InputPlan.Workers(workers.slots(), workers.anyIsOld()));
   }
 
+  boolean isPlanning(String job) {
+    return planning.contains(job);
+  }
+
   void planEnded(String job) {
     planning.remove(job);
   }
@@ -73,7 +77,7 @@ final class Admission {
   /**
    * @param failure of the planning; null if there is a plan
    */
-  Decision decide(RegistryState state, String job, JobPlan plan, Throwable failure) {
+  Decision decide(RegistryState state, Submit submit, JobPlan plan, Throwable failure) {
     if (failure != null) {
       return new Refuse(!JobFilesException.isLasting(failure), JobFilesException.text(failure));
     }
@@ -85,9 +89,11 @@ final class Admission {
         .anyMatch(other -> other.accepted().spec().outputFolder().equals(output))) {
       return new Refuse(false, "another job writes to " + output);
     }
+    JobAccepted accepted =
+        AcceptedJobs.of(
+            submit.job(), plan.spec(), plan.splits(), clock.wallMillis(), !plan.anyWorkerOld());
     return ifRoom(
-        state,
-        AcceptedJobs.of(job, plan.spec(), plan.splits(), clock.wallMillis(), !plan.anyWorkerOld()));
+        state, accepted.withFingerprint(JobFingerprint.of(VersionMark.remove(submit.spec()))));
   }
 
   private static Decision ifRoom(RegistryState state, JobAccepted accepted) {

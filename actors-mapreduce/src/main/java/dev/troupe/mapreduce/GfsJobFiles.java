@@ -2,6 +2,7 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileKind;
+import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
@@ -28,6 +29,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -167,6 +169,21 @@ public final class GfsJobFiles implements JobFiles {
                             .map(file -> file.path().substring(file.path().lastIndexOf('/') + 1))
                             .toList()),
             List::of));
+  }
+
+  @Override
+  @InternalApi
+  public CompletionStage<OptionalLong> lastChange(String folder) {
+    return said(
+        orIfMissing(
+            gfs.list(folder)
+                .thenCompose(
+                    files ->
+                        files.isEmpty()
+                            ? gfs.stat(folder).thenApply(List::of)
+                            : CompletableFuture.completedFuture(files))
+                .thenApply(files -> files.stream().mapToLong(FileStatus::modifiedMillis).max()),
+            OptionalLong::empty));
   }
 
   // ---- bytes

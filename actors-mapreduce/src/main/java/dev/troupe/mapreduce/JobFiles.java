@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -144,4 +145,13 @@ public interface JobFiles {
 
   /** The names of what is in a folder; none if it is not there. */
   CompletionStage<List<String>> names(String folder);
+
+  /**
+   * The time of day, in milliseconds, of the newest file or folder in a folder, or of the folder if
+   * it is empty. None if it is not there, or the file system has no times.
+   */
+  @InternalApi
+  default CompletionStage<OptionalLong> lastChange(String folder) {
+    return CompletableFuture.completedFuture(OptionalLong.empty());
+  }
 }

@@ -9,7 +9,7 @@ import java.util.Locale;
 /** Where a job has what it needs in the file system while it runs. */
 public final class JobPaths {
 
-  /** Has a folder for each job that runs, of its id. */
+  /** Has a folder for each job that runs, of its id, and one for each chain. */
   public static final String ROOT = "/.mapreduce";
 
   private JobPaths() {}

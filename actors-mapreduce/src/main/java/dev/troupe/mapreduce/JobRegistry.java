@@ -21,6 +21,7 @@ import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.leftover.FolderSweep;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Network;
@@ -29,11 +30,13 @@ import dev.troupe.net.StashGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -85,6 +88,14 @@ public final class JobRegistry
   /** What there is; null if the file system has not told. */
   private record Found(List<String> names) implements Command {}
 
+  /** Looks for what killed commands have left behind. */
+  private enum Sweep implements Command {
+    INSTANCE
+  }
+
+  /** When each folder has last changed; null if the file system has not told. */
+  private record Swept(SortedMap<String, Long> changes) implements Command {}
+
   static final String KILLED = "killed";
 
   private static final int SNAPSHOT_EVERY = 100;
@@ -99,10 +110,13 @@ public final class JobRegistry
   private final KnownWorkers workers;
   private final Admission admission;
   private final Coordinators coordinators;
+  private final FolderSweep sweep;
+  private final TimerScheduler<Command> timers;
   private List<String> resumed = List.of();
 
   private JobRegistry(
       ActorContext<Command> context,
+      TimerScheduler<Command> timers,
       MapReduceSettings settings,
       NodeClock clock,
       Network network,
@@ -114,6 +128,8 @@ public final class JobRegistry
     this.network = network;
     this.files = files;
     this.watch = watch;
+    this.timers = timers;
+    this.sweep = new FolderSweep(files, clock, settings.limits().abandonedAfter());
     this.workers = new KnownWorkers(clock, settings);
     this.admission = new Admission(settings.limits(), clock, files, workers);
     ActorRef<JobStatus> statuses = context.messageAdapter(JobStatus.class, Standing::new);
@@ -136,8 +152,12 @@ public final class JobRegistry
       Network network,
       JobFiles files,
       Consumer<RegistryStatus> watch) {
-    return Behaviors.setup(
-        context -> new JobRegistry(context, settings, clock, network, files, watch).guarded());
+    return Behaviors.withTimers(
+        timers ->
+            Behaviors.setup(
+                context ->
+                    new JobRegistry(context, timers, settings, clock, network, files, watch)
+                        .guarded()));
   }
 
   @Override
@@ -176,6 +196,7 @@ public final class JobRegistry
     admission.forgetPlans();
     resumed = state.jobs().keySet().stream().filter(job -> !state.jobs().get(job).waits()).toList();
     coordinators.beginAnew(resumed);
+    timers.startSingleTimer(Sweep.INSTANCE, FolderSweep.INTERVAL);
     context.getSelf().tell(Recovered.INSTANCE);
   }
 
@@ -196,6 +217,8 @@ public final class JobRegistry
         .onCommand(StartNext.class, (state, next) -> startNext(state))
         .onCommand(TidyUp.class, tidyUp -> onTidyUp())
         .onCommand(Found.class, this::onFound)
+        .onCommand(Sweep.class, due -> onSweep())
+        .onCommand(Swept.class, this::onSwept)
         .onAnyCommand(() -> Effect().none());
   }
 
@@ -237,7 +260,7 @@ public final class JobRegistry
 
   private void onSubmit(RegistryState state, Submit submit) {
     if (state.knows(submit.job())) {
-      answer(state, submit, submit.job());
+      answerKnown(state, submit);
       return;
     }
     Optional<String> later = admission.postpone(state, submit.job());
@@ -249,14 +272,26 @@ public final class JobRegistry
     }
   }
 
+  private void answerKnown(RegistryState state, Submit submit) {
+    if (state.isRepeat(submit.job(), VersionMark.remove(submit.spec()))) {
+      answer(state, submit, submit.job());
+    } else {
+      refuse(
+          submit,
+          false,
+          "another job has the id %s, so this one was not begun: submit it again, with a new id"
+              .formatted(submit.job()));
+    }
+  }
+
   private Effect<OfRegistry, RegistryState> onPlanned(RegistryState state, Planned planned) {
     Submit submit = planned.submit();
     admission.planEnded(submit.job());
     if (state.knows(submit.job())) {
-      answer(state, submit, submit.job()); // planned twice, before and after a restart
+      answerKnown(state, submit); // planned twice, before and after a restart
       return Effect().none();
     }
-    Decision decision = admission.decide(state, submit.job(), planned.plan(), planned.failure());
+    Decision decision = admission.decide(state, submit, planned.plan(), planned.failure());
     if (decision instanceof Refuse refusal) {
       refuse(submit, refusal.again(), refusal.why());
       if (!refusal.again()) {
@@ -367,6 +402,26 @@ public final class JobRegistry
     left.forEach(job -> files.delete(JobPaths.folder(job)));
     if (found.names() == null || !left.isEmpty()) {
       context.scheduleOnce(settings.workerTimeout(), context.getSelf(), TidyUp.INSTANCE);
+    }
+    return Effect().none();
+  }
+
+  private Effect<OfRegistry, RegistryState> onSweep() {
+    context.pipeToSelf(sweep.look(), (changes, failure) -> new Swept(changes));
+    return Effect().none();
+  }
+
+  private Effect<OfRegistry, RegistryState> onSwept(RegistryState state, Swept swept) {
+    timers.startSingleTimer(Sweep.INSTANCE, FolderSweep.INTERVAL);
+    if (swept.changes() == null) {
+      sweep.watchAnew();
+      return Effect().none();
+    }
+    for (String name :
+        sweep.abandoned(
+            swept.changes(), one -> state.needsFolder(one) || admission.isPlanning(one))) {
+      context.getLog().info("Deleting {}, which its command has abandoned", JobPaths.folder(name));
+      files.delete(JobPaths.folder(name));
     }
     return Effect().none();
   }

@@ -41,7 +41,7 @@ public final class MapReduceClient {
    * request, but not a job that it has begun already.
    *
    * @param job its id: 1 to 80 letters, digits, '-', '_' and '.', as no other job ever has it. The
-   *     same id again means the same job
+   *     same job again under its id is not run twice, and a different one is refused
    */
   public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
     JobSpec sent = VersionMark.addIfNeeded(spec);

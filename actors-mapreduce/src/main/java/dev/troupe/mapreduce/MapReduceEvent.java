@@ -25,15 +25,32 @@ public sealed interface MapReduceEvent extends KryoMessage {
    * @param splits one for each map task (§3.1, step 1), unless they are packed
    * @param format of its coordinator's journal and orders; 0 for that of fd3f04f6
    * @param packed the splits, if the job has the current format; else null
+   * @param fingerprint a hash of the job as it was submitted; 0 if that is not known
    */
   @Growing
   record JobAccepted(
-      String job, JobSpec spec, List<Split> splits, long millis, int format, byte[] packed)
+      String job,
+      JobSpec spec,
+      List<Split> splits,
+      long millis,
+      int format,
+      byte[] packed,
+      long fingerprint)
       implements OfRegistry {
+
+    /** Without a fingerprint. */
+    public JobAccepted(
+        String job, JobSpec spec, List<Split> splits, long millis, int format, byte[] packed) {
+      this(job, spec, splits, millis, format, packed, JobFingerprint.UNKNOWN);
+    }
 
     /** In the format of fd3f04f6. */
     public JobAccepted(String job, JobSpec spec, List<Split> splits, long millis) {
       this(job, spec, splits, millis, 0, null);
+    }
+
+    JobAccepted withFingerprint(long known) {
+      return new JobAccepted(job, spec, splits, millis, format, packed, known);
     }
   }
 

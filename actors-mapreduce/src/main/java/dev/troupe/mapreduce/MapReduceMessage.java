@@ -53,7 +53,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
 
   /**
    * Runs a job. Answer: {@link Job}, or {@link Refused}. A job of an id that is known is answered
-   * as it stands, and not run again.
+   * as it stands, and not run again; a different job under that id is refused.
    *
    * @param job its id, which no other job ever has
    */

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.mapreduce.leftover.FolderLease;
 import java.time.Duration;
 
 /** {@code troupe.mapreduce}, read once and checked; {@code reference.conf} says what each means. */
@@ -28,7 +29,18 @@ public record MapReduceSettings(
 
   /** How much the registry takes on. */
   public record Limits(
-      int jobsAtOnce, int waitingJobs, int history, int mapTasks, int reduceTasks) {}
+      int jobsAtOnce,
+      int waitingJobs,
+      int history,
+      int mapTasks,
+      int reduceTasks,
+      Duration abandonedAfter) {
+
+    /** A folder counts as abandoned after a day. */
+    public Limits(int jobsAtOnce, int waitingJobs, int history, int mapTasks, int reduceTasks) {
+      this(jobsAtOnce, waitingJobs, history, mapTasks, reduceTasks, Duration.ofDays(1));
+    }
+  }
 
   /** {@code troupe.mapreduce.shuffle}. */
   public record Shuffle(
@@ -80,7 +92,8 @@ public record MapReduceSettings(
             count(config, "waiting-jobs", 1, 100_000),
             count(config, "history", 1, 10_000),
             count(config, "map-tasks", 1, 200_000),
-            count(config, "reduce-tasks", 1, 10_000)),
+            count(config, "reduce-tasks", 1, 10_000),
+            duration(config, "abandoned-after", FolderLease.RENEWAL.multipliedBy(4))),
         new Shuffle(
             bytes(config, "shuffle.piece", 1 << 10, 1 << 20),
             count(config, "shuffle.window", 1, 64),

@@ -5,12 +5,14 @@ import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
 import dev.troupe.mapreduce.MapReduceEvent.JobKilled;
 import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
 import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
+import dev.troupe.mapreduce.api.JobSpec;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** All jobs that run or wait, in the order in which they came, and the last that have ended. */
@@ -22,6 +24,7 @@ final class RegistryState {
   private final int history;
   private final Map<String, RegisteredJob> jobs = new LinkedHashMap<>();
   private final ArrayDeque<JobStatus> ended = new ArrayDeque<>();
+  private final Map<String, Long> endedFingerprints = new TreeMap<>();
 
   /**
    * @param history how many jobs are remembered that have ended
@@ -33,12 +36,14 @@ final class RegistryState {
   static RegistryState of(RegistrySnapshot snapshot, int history) {
     RegistryState state = new RegistryState(history);
     snapshot.jobs().forEach(job -> state.jobs.put(job.accepted().job(), job));
+    state.endedFingerprints.putAll(snapshot.fingerprints());
     snapshot.ended().forEach(state::remember);
     return state;
   }
 
   RegistrySnapshot toSnapshot() {
-    return new RegistrySnapshot(List.copyOf(jobs.values()), List.copyOf(ended));
+    return new RegistrySnapshot(
+        List.copyOf(jobs.values()), List.copyOf(ended), new TreeMap<>(endedFingerprints));
   }
 
   /**
@@ -62,6 +67,7 @@ final class RegistryState {
       jobs.computeIfPresent(
           killed.job(), (id, job) -> new RegisteredJob(job.accepted(), job.coordinator(), true));
     } else if (event instanceof JobEnded over) {
+      endedFingerprints.put(over.job(), fingerprint(over.job()));
       jobs.remove(over.job());
       remember(over.status());
     }
@@ -71,7 +77,7 @@ final class RegistryState {
   private void remember(JobStatus status) {
     ended.add(status);
     while (ended.size() > history) {
-      ended.remove();
+      endedFingerprints.remove(ended.remove().job());
     }
   }
 
@@ -92,6 +98,32 @@ final class RegistryState {
   /** Whether the job runs, waits, or is among the last that have ended. */
   boolean knows(String job) {
     return jobs.containsKey(job) || ended(job).isPresent();
+  }
+
+  /** Whether this is the job that is known under the id. */
+  boolean isRepeat(String job, JobSpec submitted) {
+    if (fingerprint(job) != JobFingerprint.UNKNOWN) {
+      return fingerprint(job) == JobFingerprint.of(submitted);
+    }
+    // The status is all that an older release keeps of an ended job.
+    JobStatus known =
+        ended(job).orElseGet(() -> JobStatuses.of(jobs.get(job), JobPhase.WAITING, 0));
+    return known.name().equals(submitted.name())
+        && known.outputFolder().equals(submitted.outputFolder());
+  }
+
+  private long fingerprint(String job) {
+    return jobs.containsKey(job)
+        ? jobs.get(job).accepted().fingerprint()
+        : endedFingerprints.getOrDefault(job, JobFingerprint.UNKNOWN);
+  }
+
+  /** Whether a job that runs or waits has this folder, or is a step of the chain that has it. */
+  boolean needsFolder(String name) {
+    String below = JobPaths.folder(name) + "/";
+    return jobs.containsKey(name)
+        || jobs.values().stream()
+            .anyMatch(job -> job.accepted().spec().outputFolder().startsWith(below));
   }
 
   int waiting() {

@@ -7,13 +7,17 @@ import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The file system that all simulated nodes share, in memory. Each call is a step of its own: it is
@@ -22,6 +26,8 @@ import java.util.function.Consumer;
 final class FileStore implements FileTree {
 
   private final TreeMap<String, byte[]> files = new TreeMap<>();
+  private final Map<String, Long> writtenMillis = new HashMap<>();
+  private final LongSupplier wallMillis;
   private final List<String> nodes;
   private final int chunkBytes;
   private Consumer<String> watch = path -> {};
@@ -30,7 +36,8 @@ final class FileStore implements FileTree {
   /**
    * @param nodes hold one chunk after the other
    */
-  FileStore(List<String> nodes, int chunkBytes) {
+  FileStore(List<String> nodes, int chunkBytes, LongSupplier wallMillis) {
+    this.wallMillis = wallMillis;
     this.nodes = nodes;
     this.chunkBytes = chunkBytes;
   }
@@ -109,8 +116,14 @@ final class FileStore implements FileTree {
         .toList();
   }
 
+  /** As {@link JobFiles#lastChange}. */
+  OptionalLong lastChange(String folder) {
+    return below(folder).keySet().stream().mapToLong(writtenMillis::get).max();
+  }
+
   void put(String path, byte[] bytes) {
     files.put(path, bytes);
+    writtenMillis.put(path, wallMillis.getAsLong());
     watch.accept(path);
   }
 
@@ -124,13 +137,18 @@ final class FileStore implements FileTree {
       throw new JobFilesException(true, from + " cannot become " + to, null);
     }
     if (files.containsKey(from)) {
-      files.put(to, files.remove(from));
+      rename(from, to);
     } else {
       for (String path : List.copyOf(below(from).keySet())) {
-        files.put(to + path.substring(from.length()), files.remove(path));
+        rename(path, to + path.substring(from.length()));
       }
     }
     watch.accept(to);
+  }
+
+  private void rename(String from, String to) {
+    files.put(to, files.remove(from));
+    writtenMillis.put(to, writtenMillis.remove(from));
   }
 
   void delete(String path) {

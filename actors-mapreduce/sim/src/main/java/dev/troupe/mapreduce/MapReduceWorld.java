@@ -12,6 +12,7 @@ import dev.troupe.net.Network;
 import dev.troupe.net.sim.HoldingNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimClock;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
@@ -120,10 +121,11 @@ final class MapReduceWorld implements AutoCloseable {
       long seed, int workers, List<String> owners, Path disks, String replay, String settings) {
     this.disks = disks;
     this.workers = IntStream.rangeClosed(1, workers).mapToObj(i -> "n" + i).toList();
-    this.store = new FileStore(this.workers, CHUNK);
     this.sim =
         Sim.seeded(
             seed, SimSettings.defaults().withNodeConfig(DISK + settings).withReplayHint(replay));
+    this.store =
+        new FileStore(this.workers, CHUNK, () -> SimClock.WALL_START_MILLIS + sim.now().toMillis());
     this.watch = new MessageWatch(sim, old::contains);
     this.workers.forEach(node -> sim.node(node, this::worker));
     owners.forEach(owner -> sim.node(owner, this::owner));

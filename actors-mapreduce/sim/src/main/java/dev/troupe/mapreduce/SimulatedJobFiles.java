@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -219,5 +220,10 @@ record SimulatedJobFiles(
   @Override
   public CompletionStage<List<String>> names(String folder) {
     return ask(() -> store.names(folder));
+  }
+
+  @Override
+  public CompletionStage<OptionalLong> lastChange(String folder) {
+    return ask(() -> store.lastChange(folder));
   }
 }

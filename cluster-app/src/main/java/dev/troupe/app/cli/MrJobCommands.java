@@ -187,7 +187,7 @@ final class MrJobCommands {
       command.interrupt();
       try {
         if (!cleanedUp.await(CHAIN_STOP_LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {
-          System.err.println("\ntroupe: the chain may leave a job, and a folder _temporary-*");
+          System.err.println("\ntroupe: a job of the chain may go on: troupe mr list");
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -76,6 +76,11 @@ record JobClientFiles(JobClient client) implements JobFiles {
   }
 
   @Override
+  public CompletionStage<Done> write(String path, byte[] bytes) {
+    return client.calls().write(path, bytes);
+  }
+
+  @Override
   public CompletionStage<Map<String, List<FileChunk>>> chunks(Collection<String> paths) {
     return lane().chunks(paths);
   }

@@ -33,10 +33,10 @@ public final class JobPreparation {
   public static String newId(String className) {
     String name = className.substring(className.lastIndexOf('.') + 1);
     String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-    return "%s-%06x"
+    return "%s-%016x"
         .formatted(
             plain.substring(0, Math.min(LONGEST_NAME, plain.length())),
-            new SecureRandom().nextInt(1 << 24));
+            new SecureRandom().nextLong());
   }
 
   /**

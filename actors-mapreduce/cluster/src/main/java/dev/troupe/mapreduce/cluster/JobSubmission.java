@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.leftover.FolderLease;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.TaskFailure;
@@ -58,17 +59,18 @@ public record JobSubmission(
     String id = JobPreparation.newId(job.getClass().getName());
     String folder = JobPaths.folder(id);
     JobSpec spec = adjust.apply(describe(job, inputs, output, parameters, folder));
-    try {
+    if (attachments.equals(JobAttachments.NONE)) {
+      return new Prepared(id, withBounds(spec));
+    }
+    FolderLease lease = FolderLease.hold(files, folder, FolderLease.RENEWAL);
+    try (lease) {
       attachments.upload(files, folder);
-      spec = withBounds(spec);
+      return new Prepared(id, withBounds(spec));
     } catch (RuntimeException e) {
-      if (!attachments.equals(JobAttachments.NONE)) {
-        // The registry deletes only the folders of jobs that it has heard of.
-        cleanUp(files.delete(folder), "delete " + folder);
-      }
+      // The registry would wait until the folder counts as abandoned.
+      cleanUp(files.delete(folder), "delete " + folder);
       throw e;
     }
-    return new Prepared(id, spec);
   }
 
   private JobSpec describe(
@@ -104,10 +106,10 @@ public record JobSubmission(
       throw new InvalidJobException("the output folder " + target + " exists already");
     }
     String name = chain.getClass().getName();
-    // Beside the output, where people find it if this process is killed; jobs skip such a name.
-    String folder =
-        target.substring(0, target.lastIndexOf('/')) + "/_temporary-" + JobPreparation.newId(name);
-    try {
+    // Tasks know a chain's step by this prefix.
+    String folder = JobPaths.folder("_temporary-" + JobPreparation.newId(name));
+    FolderLease lease = FolderLease.hold(files, folder, FolderLease.RENEWAL);
+    try (lease) {
       attachments.upload(files, folder);
       ChainRun run = new ChainRun(new OnCluster(folder, target, watch), inputs, folder, parameters);
       return loader.call(name, () -> run.toEnd(chain, target));

@@ -3,10 +3,14 @@ package dev.troupe.mapreduce.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.mapreduce.GfsJobFiles;
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
@@ -19,8 +23,10 @@ import dev.troupe.mapreduce.jobs.PageRank;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.jobs.Same;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.leftover.FolderLease;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -82,6 +88,36 @@ class ChainOnNodeTest {
 
   private static List<String> paths(String folder) {
     return await(gfs.list(folder)).stream().map(FileStatus::path).toList();
+  }
+
+  private static List<String> chainFolders() {
+    return paths(JobPaths.ROOT).stream().filter(path -> path.contains("/_temporary-")).toList();
+  }
+
+  @Test
+  void aFolderHasLastChangedWithItsNewestFile() {
+    JobFiles files = new GfsJobFiles(gfs, cluster.on("n1", ClusterNode::get).system());
+    assertThat(await(files.lastChange("/times"))).isEmpty();
+    await(gfs.mkdirs("/times"));
+    await(gfs.setTimes("/times", 5, -1));
+    assertThat(await(files.lastChange("/times"))).hasValue(5);
+
+    await(gfs.writeString("/times/old", "old"));
+    await(gfs.setTimes("/times/old", 7, -1));
+    assertThat(await(files.lastChange("/times"))).hasValue(7);
+
+    long began = System.currentTimeMillis();
+    FolderLease lease = FolderLease.hold(files, "/times", Duration.ofMillis(10));
+    try (lease) {
+      long last = began;
+      for (int renewals = 0; renewals < 2; ) {
+        long now = await(files.lastChange("/times")).orElseThrow();
+        renewals += now > last ? 1 : 0;
+        last = Math.max(last, now);
+      }
+    }
+    await(files.delete("/times"));
+    assertThat(await(files.lastChange("/times"))).isEmpty();
   }
 
   @Test
@@ -147,6 +183,7 @@ class ChainOnNodeTest {
 
     assertThat(await(jobs.outputLines(ended))).containsExactly("b\t1.425000000", "a\t0.575000000");
     assertThat(paths("/rank")).containsExactly("/rank/in", "/rank/out");
+    assertThat(chainFolders()).isEmpty();
     assertThatThrownBy(() -> await(jobs.run(new PageRank(), inputs, "/rank/out", parameters)))
         .hasCauseInstanceOf(InvalidJobException.class)
         .hasMessageContaining("exists already");
@@ -166,6 +203,7 @@ class ChainOnNodeTest {
     assertThat(ended.phase()).isEqualTo(JobPhase.FAILED);
     assertThat(ended.error()).contains("no side file label");
     assertThat(paths("/fail")).containsExactly("/fail/in");
+    assertThat(chainFolders()).isEmpty();
   }
 
   @Test
@@ -183,6 +221,7 @@ class ChainOnNodeTest {
         jobs.run(chain, List.of("/cancel/in"), "/cancel/out", Map.of());
 
     held.mapping.awaitTask();
+    assertThat(chainFolders()).singleElement().asString().matches(".*-[0-9a-f]{16}");
     end.toCompletableFuture().cancel(true);
     await(thread).join();
     held.mapping.open();
@@ -192,5 +231,6 @@ class ChainOnNodeTest {
         .extracting(JobStatus::error)
         .containsExactly("killed");
     assertThat(paths("/cancel")).containsExactly("/cancel/in");
+    assertThat(chainFolders()).isEmpty();
   }
 }

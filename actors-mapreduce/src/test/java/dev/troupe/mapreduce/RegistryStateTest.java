@@ -1,0 +1,82 @@
+package dev.troupe.mapreduce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.kryo.KryoCodec;
+import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
+import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.net.NetKryo;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** What the registry remembers to tell a repeat from another job. */
+class RegistryStateTest {
+
+  private static final int HISTORY = 2;
+  private static final JobSpec SPEC =
+      new JobSpec(
+          "count",
+          "Words",
+          "Sum",
+          Optional.empty(),
+          Optional.empty(),
+          InputKind.TEXT,
+          OutputKind.TEXT,
+          List.of("/in"),
+          "/out",
+          1,
+          0,
+          Map.of("a", "1", "b", "2"),
+          Optional.empty(),
+          4,
+          Duration.ofMinutes(1),
+          Duration.ofHours(1),
+          256,
+          false);
+
+  private static RegistryState afterJob(RegistryState state, String job, long fingerprint) {
+    JobAccepted accepted = new JobAccepted(job, SPEC, List.of(), 1).withFingerprint(fingerprint);
+    JobStatus end = JobStatuses.of(new RegisteredJob(accepted, 0, false), JobPhase.DONE, 2);
+    return state.apply(accepted).apply(new JobEnded(job, end));
+  }
+
+  @Test
+  void aSnapshotHasTheFingerprintsOfTheRememberedJobsAlone() {
+    RegistryState state = new RegistryState(HISTORY);
+    for (String job : List.of("a", "b", "c")) {
+      state = afterJob(state, job, JobFingerprint.of(SPEC));
+    }
+    KryoCodec codec = KryoCodec.of(new MapReduceKryo(), new NetKryo());
+    RegistrySnapshot saved = (RegistrySnapshot) codec.fromBytes(codec.toBytes(state.toSnapshot()));
+    assertThat(saved.fingerprints()).containsOnlyKeys("b", "c");
+
+    RegistryState restored = RegistryState.of(saved, HISTORY);
+    assertThat(restored.isRepeat("b", SPEC)).isTrue();
+    assertThat(restored.isRepeat("b", SPEC.withInputs(List.of("/other")))).isFalse();
+  }
+
+  @Test
+  void aJobOfAnOlderReleaseIsKnownByItsNameAndOutput() {
+    RegistryState state = afterJob(new RegistryState(HISTORY), "ended", JobFingerprint.UNKNOWN);
+    state = state.apply(new JobAccepted("waits", SPEC, List.of(), 1));
+    for (String job : List.of("ended", "waits")) {
+      assertThat(state.isRepeat(job, SPEC)).isTrue();
+      assertThat(state.isRepeat(job, SPEC.withOutputFolder("/other"))).isFalse();
+    }
+  }
+
+  @Test
+  void aFingerprintDependsNeitherOnTheReleaseNorOnTheOrderOfParameters() {
+    TreeMap<String, String> sorted = new TreeMap<>(SPEC.parameters());
+    assertThat(JobFingerprint.of(SPEC.withParameters(sorted)))
+        .isEqualTo(JobFingerprint.of(SPEC.withParameters(sorted.descendingMap())))
+        .isEqualTo(0xa4beef4e271795c7L);
+  }
+}
