@@ -87,6 +87,8 @@
     <parquet.version>1.18.2</parquet.version>        <!-- Parquet's metadata and encodings, without Hadoop -->
     <avro.version>1.12.2</avro.version>              <!-- Avro as a job's input -->
     <aircompressor.version>2.0.3</aircompressor.version> <!-- Snappy and LZ4 in both; the last line for Java 17 -->
+    <brotli.version>0.1.2</brotli.version>           <!-- Brotli in Parquet: Google's decoder in plain Java -->
+    <arrow.version>18.3.0</arrow.version>            <!-- only its schema's messages, which pyarrow and polars note in Parquet -->
     <commons-compress.version>1.28.0</commons-compress.version> <!-- gzip, bzip2 and dependent lz4 blocks in a job's files -->
     <commons-io.version>2.22.0</commons-io.version>  <!-- needed by it; in tests a real user of java.nio.file -->
     <commons-lang3.version>3.21.0</commons-lang3.version> <!-- needed by it; pinned so that one is on the path -->
@@ -494,6 +496,16 @@
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.brotli</groupId>
+        <artifactId>dec</artifactId>
+        <version>${brotli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.arrow</groupId>
+        <artifactId>arrow-format</artifactId>
+        <version>${arrow.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.jnr</groupId>

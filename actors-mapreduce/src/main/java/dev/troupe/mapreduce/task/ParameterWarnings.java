@@ -27,7 +27,7 @@ final class ParameterWarnings {
       input.field input.reader input.encoding input.malformed input.unpack
       input.max-unpacked-bytes input.share-tasks output.compression csv.header csv.separator
       csv.quote csv.escape csv.skip-lines csv.uneven csv.multiline csv.null input.decimal input.date-format input.timestamp-format input.time-zone
-      output.kind output.folders-by output.timestamps
+      output.kind output.folders-by output.timestamps output.times
       grep.pattern
       pagerank.iterations pagerank.damping-percent stream.mapper stream.combiner stream.reducer
       stream.max-growth-bytes stream.map.input.ignoreKey stream.non.zero.exit.is.failure

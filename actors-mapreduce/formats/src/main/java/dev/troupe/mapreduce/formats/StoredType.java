@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.formats;
 
+import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.Rows;
@@ -14,6 +15,7 @@ import java.time.ZoneOffset;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 
 /** A scalar type, and how a stored number or stored bytes become its plain value. */
@@ -23,6 +25,7 @@ public record StoredType(
   public static final long MILLIS = 1_000;
   public static final long MICROS = 1_000_000;
   public static final long NANOS = 1_000_000_000;
+  public static final long SECONDS_PER_DAY = 86_400;
 
   public static final StoredType INT = fromNumber(Kind.INT, number -> (int) number);
   public static final StoredType LONG = fromNumber(Kind.LONG, number -> number);
@@ -52,7 +55,15 @@ public record StoredType(
   }
 
   public static StoredType time(long perSecond) {
-    return fromNumber(Kind.TIME, ticks -> LocalTime.ofNanoOfDay(ticks * (NANOS / perSecond)));
+    return fromNumber(
+        Kind.TIME,
+        ticks -> {
+          if (ticks < 0 || ticks >= SECONDS_PER_DAY * perSecond) {
+            throw new BadValue(
+                "it has a time of day such as 24:00, which no LocalTime holds; store it as a string");
+          }
+          return LocalTime.ofNanoOfDay(ticks * (NANOS / perSecond));
+        });
   }
 
   public static StoredType timestamp(long perSecond, boolean utc) {
@@ -63,5 +74,37 @@ public record StoredType(
           Instant instant = Instant.ofEpochSecond(ticks / perSecond, ticks % perSecond * tick);
           return utc ? instant : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
         });
+  }
+
+  public boolean is(Kind kind) {
+    return column.kind() == kind;
+  }
+
+  /** Whether it is Parquet's oldest timestamp, the only one that is stored as bytes. */
+  public boolean isInt96() {
+    return is(Kind.INSTANT) && ofBytes != null;
+  }
+
+  /** Changes each value that is present. */
+  public StoredType map(Kind kind, UnaryOperator<Object> change) {
+    UnaryOperator<Object> ifPresent = value -> value == null ? null : change.apply(value);
+    return new StoredType(
+        Column.of("", kind),
+        ofNumber == null ? null : number -> ifPresent.apply(ofNumber.apply(number)),
+        ofBytes == null ? null : ofBytes.andThen(ifPresent));
+  }
+
+  /** For instants that really are local times. Any other type stays. */
+  public StoredType asLocal() {
+    return is(Kind.INSTANT)
+        ? map(Kind.DATE_TIME, time -> LocalDateTime.ofInstant((Instant) time, ZoneOffset.UTC))
+        : this;
+  }
+
+  /** For local times that really are instants. Any other type stays. */
+  public StoredType asInstant() {
+    return is(Kind.DATE_TIME)
+        ? map(Kind.INSTANT, time -> ((LocalDateTime) time).toInstant(ZoneOffset.UTC))
+        : this;
   }
 }

@@ -37,11 +37,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.apache.avro.Conversions;
 import org.apache.avro.Schema;
 import org.apache.avro.file.CodecFactory;
 import org.apache.avro.file.DataFileWriter;
+import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.generic.GenericRecordBuilder;
+import org.apache.avro.util.TimePeriod;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,6 +186,34 @@ class BinaryFilesTest {
               () -> jobs.run(new Ids(), file, "job.split-bytes=3000", "job.skip-bad-records=true"))
           .hasMessageContainingAll(file.toString(), "cut short");
     }
+  }
+
+  @Test
+  void avrosDurationAndBigDecimalAreNoBytes() throws Exception {
+    Schema schema =
+        new Schema.Parser()
+            .parse(
+                """
+        {"type": "record", "name": "Loan", "fields": [
+          {"name": "term", "type": {"type": "fixed", "name": "Term", "size": 12, "logicalType": "duration"}},
+          {"name": "rate", "type": {"type": "bytes", "logicalType": "big-decimal"}}]}
+        """);
+    GenericData data = new GenericData();
+    data.addLogicalTypeConversion(new Conversions.DurationConversion());
+    data.addLogicalTypeConversion(new Conversions.BigDecimalConversion());
+    Path file = jobs.folder().resolve("loans");
+    try (DataFileWriter<Object> out =
+        new DataFileWriter<>(new GenericDatumWriter<>(schema, data))) {
+      out.create(schema, file.toFile())
+          .append(
+              new GenericRecordBuilder(schema)
+                  .set("term", TimePeriod.of(1, 2, 3_000))
+                  .set("rate", new BigDecimal("-1.250"))
+                  .build());
+    }
+
+    assertThat(lines(jobs.convert(file, "output.kind=csv")))
+        .containsExactly("term,rate", "P1M2DT3S,-1.250");
   }
 
   @Test

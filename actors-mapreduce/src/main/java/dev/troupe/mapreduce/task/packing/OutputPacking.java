@@ -42,6 +42,7 @@ public enum OutputPacking {
   /** The parameter for a job that writes a table. Parquet compresses within its file. */
   public static Map<String, String> forTable(OutputKind kind, Parameters parameters) {
     TableParameters.writesNanos(parameters);
+    TableParameters.writesTimesAsText(parameters);
     String name =
         kind == OutputKind.PARQUET
             ? InputParameters.choice(parameters, PARAMETER, SNAPPY, "zstd", "gzip", "lz4", "none")

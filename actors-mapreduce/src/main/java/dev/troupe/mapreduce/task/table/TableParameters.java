@@ -77,6 +77,11 @@ public final class TableParameters {
         .equals("nanos");
   }
 
+  /** Whether Parquet gets times of day as strings, or in its own type, which Spark refuses. */
+  public static boolean writesTimesAsText(Parameters parameters) {
+    return InputParameters.choice(parameters, "output.times", "text", "native").equals("text");
+  }
+
   /** The components of the mapper's record; empty if it takes whole rows. */
   public static Optional<List<String>> components(JobSpec job) {
     return Optional.ofNullable(job.parameters().get(COLUMNS + job.mapper()))

@@ -1,6 +1,9 @@
 package dev.troupe.mapreduce.formats.avro;
 
+import dev.troupe.mapreduce.formats.RefusedColumn;
+import dev.troupe.mapreduce.formats.metadata.SparkCalendar;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Rows;
 import java.io.IOException;
@@ -30,7 +33,7 @@ final class AvroRows implements Rows {
     this.container = container;
     this.split = split;
     Schema schema = container.schema();
-    AvroTypes types = new AvroTypes();
+    AvroTypes types = new AvroTypes(new SparkCalendar(container.metadata()));
     for (Schema.Field field :
         schema.getType() == Schema.Type.RECORD
             ? schema.getFields()
@@ -59,7 +62,7 @@ final class AvroRows implements Rows {
         }
       }
       for (int i = 0; i < values.length; i++) {
-        values[i] = readers.get(i).read(in);
+        values[i] = read(i);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -67,6 +70,14 @@ final class AvroRows implements Rows {
     rowInBlock++;
     count++;
     return true;
+  }
+
+  private Object read(int column) throws IOException {
+    try {
+      return readers.get(column).read(in);
+    } catch (BadValue e) {
+      throw RefusedColumn.failure(columns.get(column).name(), e);
+    }
   }
 
   private boolean nextBlock() throws IOException {

@@ -1,9 +1,16 @@
 package dev.troupe.mapreduce.formats.avro;
 
+import dev.troupe.mapreduce.formats.Intervals;
 import dev.troupe.mapreduce.formats.StoredType;
+import dev.troupe.mapreduce.formats.metadata.SparkCalendar;
+import dev.troupe.mapreduce.formats.metadata.SparkTypes;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.table.PlainText;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +20,7 @@ import java.util.Objects;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
+import org.apache.avro.io.DecoderFactory;
 
 /**
  * Makes a column and a reader of plain values for each schema. It never loads a class that a schema
@@ -33,6 +41,12 @@ final class AvroTypes {
   /** By their full names; a record's entry is provisional while its fields are made. */
   private final Map<String, Field> records = new HashMap<>();
 
+  private final SparkCalendar calendar;
+
+  AvroTypes(SparkCalendar calendar) {
+    this.calendar = calendar;
+  }
+
   Field named(String name, Schema schema) {
     Field field = of(schema);
     return new Field(field.column().with(name, true), field.reader());
@@ -44,8 +58,8 @@ final class AvroTypes {
       case BOOLEAN -> new Field(Kind.BOOLEAN, BinaryDecoder::readBoolean);
       case FLOAT -> new Field(Kind.FLOAT, BinaryDecoder::readFloat);
       case DOUBLE -> new Field(Kind.DOUBLE, BinaryDecoder::readDouble);
-      case INT -> number(logical(schema, StoredType.INT));
-      case LONG -> number(logical(schema, StoredType.LONG));
+      case INT -> number(schema, StoredType.INT);
+      case LONG -> number(schema, StoredType.LONG);
       case STRING -> bytes(schema, StoredType.STRING);
       case BYTES, FIXED -> bytes(schema, logical(schema, StoredType.BYTES));
       case ENUM -> new Field(Kind.STRING, in -> schema.getEnumSymbols().get(in.readEnum()));
@@ -68,6 +82,8 @@ final class AvroTypes {
     return switch (name.replaceFirst("-(millis|micros|nanos)$", "")) {
       case "date" -> StoredType.DATE;
       case "uuid" -> StoredType.UUID_TEXT;
+      case "duration" -> Intervals.MONTHS_DAYS_MILLIS;
+      case "big-decimal" -> StoredType.fromBytes(Kind.STRING, AvroTypes::bigDecimal);
       case "time" -> StoredType.time(perSecond);
       case "timestamp" -> StoredType.timestamp(perSecond, true);
       case "local-timestamp" -> StoredType.timestamp(perSecond, false);
@@ -75,7 +91,21 @@ final class AvroTypes {
     };
   }
 
-  private static Field number(StoredType type) {
+  /** Each value has its own scale, which no column of decimals can hold. */
+  private static String bigDecimal(byte[] bytes) {
+    BinaryDecoder in = DecoderFactory.get().binaryDecoder(bytes, null);
+    try {
+      byte[] unscaled = new byte[Objects.checkIndex(in.readInt(), bytes.length)];
+      in.readFixed(unscaled);
+      return PlainText.of(new BigDecimal(new BigInteger(unscaled), in.readInt()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Field number(Schema schema, StoredType bare) {
+    String ofSpark = Objects.requireNonNullElse(schema.getProp(SparkTypes.AVRO_PROPERTY), "");
+    StoredType type = calendar.rebased(SparkTypes.scalar(ofSpark, logical(schema, bare)));
     return new Field(type.column(), in -> type.ofNumber().apply(in.readLong()));
   }
 

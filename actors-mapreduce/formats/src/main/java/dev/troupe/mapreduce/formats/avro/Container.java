@@ -82,6 +82,10 @@ final class Container {
     return header;
   }
 
+  Map<String, String> metadata() {
+    return metadata;
+  }
+
   Schema schema() {
     return new Schema.Parser(NameValidator.NO_VALIDATION)
         .setValidateDefaults(false)

@@ -1,47 +1,75 @@
 package dev.troupe.mapreduce.formats.parquet;
 
+import dev.troupe.mapreduce.formats.ColumnValues;
+import dev.troupe.mapreduce.formats.StoredType;
+import dev.troupe.mapreduce.formats.metadata.Meaning;
+import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
-/**
- * Assembles lists, maps and records from the values and levels of their leaves.
- *
- * @param readers by the index of their leaf; none for columns that are not read
- */
-record Assembly(Map<Integer, LeafReader> readers) {
+/** Assembles lists, maps and records from the values and levels of their leaves. */
+final class Assembly {
+  private final int heapShare;
 
-  /** A column, and what takes its next value. */
-  record Field(Column column, Supplier<Object> values) {}
+  /** By the index of their leaf. */
+  private final Map<Integer, LeafReader> readers = new HashMap<>();
 
-  Field field(SchemaNode node) {
-    return node.isRepeated() ? list(node.name(), node, single(node)) : single(node);
+  /** Takes the bytes that each leaf may use; with none it makes no readers. */
+  Assembly(int heapShare) {
+    this.heapShare = heapShare;
+  }
+
+  /** Of the columns that it has made for reading. */
+  Collection<LeafReader> readers() {
+    return readers.values();
+  }
+
+  /** For a column that is not read, and so is not refused. */
+  static Column describe(SchemaNode node, Meaning meaning) {
+    try {
+      return new Assembly(0).field(node, meaning).column();
+    } catch (BadValue refused) {
+      return Column.of(node.name(), Kind.STRING);
+    }
+  }
+
+  /** Throws a {@link BadValue} if the column is refused. */
+  ColumnValues field(SchemaNode node, Meaning meaning) {
+    return node.isRepeated()
+        ? meaning.nested(list(node.name(), node, single(node, meaning.part(Meaning.ELEMENT))))
+        : single(node, meaning);
   }
 
   /** One occurrence of the node. */
-  private Field single(SchemaNode node) {
+  private ColumnValues single(SchemaNode node, Meaning meaning) {
     if (node.isLeaf()) {
-      return new Field(
-          LeafType.of(node.element()).column().with(node.name(), true), readers.get(node.index()));
+      StoredType type = meaning.scalar(LeafType.of(node.element()));
+      LeafReader reader = heapShare == 0 ? null : new LeafReader(node, type, heapShare);
+      readers.put(node.index(), reader);
+      return new ColumnValues(type.column().with(node.name(), true), reader);
     }
-    SchemaNode inner = node.children().get(0);
-    Field present;
-    if (node.isMap() && inner.children().size() == 2) {
-      present = map(node.name(), inner);
-    } else if (node.isList() || node.isMap()) {
-      present =
-          list(
-              node.name(), inner, single(isElement(inner, node) ? inner : inner.children().get(0)));
-    } else {
-      present = record(node);
-    }
+    ColumnValues present =
+        meaning.nested(group(node, node.isVariant() ? Meaning.variant() : meaning));
     List<LeafReader> leaves = leaves(node);
-    return new Field(
+    return new ColumnValues(
         present.column(), () -> skipIfAbsent(node, leaves) ? null : present.values().get());
+  }
+
+  private ColumnValues group(SchemaNode node, Meaning meaning) {
+    SchemaNode inner = node.children().get(0);
+    if (node.isMap() && inner.children().size() == 2) {
+      return map(node.name(), inner, meaning);
+    } else if (node.isList() || node.isMap()) {
+      SchemaNode element = isElement(inner, node) ? inner : inner.children().get(0);
+      return list(node.name(), inner, single(element, meaning.part(Meaning.ELEMENT)));
+    }
+    return record(node, meaning);
   }
 
   /** The format's rules for older lists, which have no group around each element. */
@@ -52,10 +80,11 @@ record Assembly(Map<Integer, LeafReader> readers) {
         || repeated.name().equals(list.name() + "_tuple");
   }
 
-  private Field record(SchemaNode node) {
-    List<Field> fields = node.children().stream().map(this::field).toList();
-    return new Field(
-        Column.of(node.name(), Kind.RECORD, fields.stream().map(Field::column).toList()),
+  private ColumnValues record(SchemaNode node, Meaning meaning) {
+    List<ColumnValues> fields =
+        node.children().stream().map(child -> field(child, meaning.part(child.name()))).toList();
+    return new ColumnValues(
+        Column.of(node.name(), Kind.RECORD, fields.stream().map(ColumnValues::column).toList()),
         () -> {
           Map<String, Object> record = new LinkedHashMap<>();
           fields.forEach(field -> record.put(field.column().name(), field.values().get()));
@@ -63,9 +92,9 @@ record Assembly(Map<Integer, LeafReader> readers) {
         });
   }
 
-  private Field list(String name, SchemaNode repeated, Field element) {
+  private ColumnValues list(String name, SchemaNode repeated, ColumnValues element) {
     List<LeafReader> leaves = leaves(repeated);
-    return new Field(
+    return new ColumnValues(
         Column.of(name, Kind.LIST, List.of(element.column())),
         () -> {
           List<Object> list = new ArrayList<>();
@@ -74,11 +103,11 @@ record Assembly(Map<Integer, LeafReader> readers) {
         });
   }
 
-  private Field map(String name, SchemaNode repeated) {
+  private ColumnValues map(String name, SchemaNode repeated, Meaning meaning) {
+    ColumnValues key = field(repeated.children().get(0), meaning.part(Meaning.KEY));
+    ColumnValues value = field(repeated.children().get(1), meaning.part(Meaning.VALUE));
     List<LeafReader> leaves = leaves(repeated);
-    Field key = field(repeated.children().get(0));
-    Field value = field(repeated.children().get(1));
-    return new Field(
+    return new ColumnValues(
         Column.of(name, Kind.MAP, List.of(key.column(), value.column())),
         () -> {
           Map<Object, Object> map = new LinkedHashMap<>();

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 import org.apache.parquet.bytes.ByteBufferInputStream;
 import org.apache.parquet.format.CompressionCodec;
+import org.brotli.dec.BrotliInputStream;
 
 /** Packs and unpacks pages. */
 final class Compression {
@@ -72,12 +73,22 @@ final class Compression {
       case LZ4 -> unpackOldLz4(packed, page);
       case GZIP -> drain(new GZIPInputStream(ByteBufferInputStream.wrap(packed), 8 << 10), page);
       case ZSTD -> drain(new ZstdInputStreamNoFinalizer(ByteBufferInputStream.wrap(packed)), page);
+      case BROTLI -> unpackBrotli(packed, page);
       default ->
           throw new IOException(
-              "it is compressed with " + codec + "; jobs read Snappy, zstd, gzip and LZ4");
+              "it is compressed with " + codec + "; jobs read Snappy, zstd, gzip, LZ4 and Brotli");
     }
     if (page.hasRemaining()) {
       throw new EOFException("a page ends too early");
+    }
+  }
+
+  /** Its window takes at most 16 MiB. */
+  private static void unpackBrotli(ByteBuffer packed, ByteBuffer page) throws IOException {
+    try {
+      drain(new BrotliInputStream(ByteBufferInputStream.wrap(packed)), page);
+    } catch (IOException e) {
+      throw new IOException("it is damaged: a page is no valid Brotli", e);
     }
   }
 

@@ -43,11 +43,11 @@ final class Decoders {
   /** The decoded dictionary, whose objects all rows share. Null if it is too large, or mutable. */
   private Object[] entries;
 
-  Decoders(SchemaNode leaf, int heapShare) {
+  Decoders(SchemaNode leaf, StoredType type, int heapShare) {
     this.leaf = leaf;
+    this.type = type;
     this.heapShare = heapShare;
     physical = leaf.element().type;
-    type = LeafType.of(leaf.element());
   }
 
   static int width(int highestLevel) {

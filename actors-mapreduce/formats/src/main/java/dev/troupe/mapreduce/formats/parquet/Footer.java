@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.formats.parquet;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.formats.metadata.ParquetMetadata;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
@@ -11,11 +12,14 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.KeyValue;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.SchemaElement;
 import shaded.parquet.org.apache.thrift.TException;
@@ -26,8 +30,8 @@ import shaded.parquet.org.apache.thrift.protocol.TProtocolUtil;
 import shaded.parquet.org.apache.thrift.transport.TIOStreamTransport;
 
 /**
- * A file's schema, and the row groups of one split. A node parses it too, so all sizes are bounded,
- * and the other row groups are not kept.
+ * A file's schema and metadata, and the row groups of one split. A node parses it too, so all sizes
+ * are bounded, and the other row groups are not kept.
  */
 final class Footer {
   static final String MARK = "PAR1";
@@ -50,6 +54,8 @@ final class Footer {
   private final long dataEnd;
   private final List<SchemaElement> elements = new ArrayList<>();
   private final List<Group> groups = new ArrayList<>();
+  private final Map<String, String> notes = new HashMap<>();
+  private String writer = "";
   private long rows;
   private long declaredRows;
 
@@ -109,8 +115,22 @@ final class Footer {
         }
       } else if (known == FileMetaData._Fields.NUM_ROWS) {
         declaredRows = in.readI64();
+      } else if (known == FileMetaData._Fields.KEY_VALUE_METADATA) {
+        readNotes(in);
+      } else if (known == FileMetaData._Fields.CREATED_BY) {
+        writer = in.readString();
       } else {
         TProtocolUtil.skip(in, field.type, SchemaNode.DEEPEST);
+      }
+    }
+  }
+
+  private void readNotes(TProtocol in) throws TException {
+    for (int left = in.readListBegin().size; left > 0; left--) {
+      KeyValue note = new KeyValue();
+      note.read(in);
+      if (ParquetMetadata.isKnown(note.key)) {
+        notes.put(note.key, note.isSetValue() ? note.value : "");
       }
     }
   }
@@ -164,6 +184,15 @@ final class Footer {
 
   SchemaNode schema() {
     return SchemaNode.root(elements);
+  }
+
+  ParquetMetadata metadata() {
+    return new ParquetMetadata(writer, notes);
+  }
+
+  /** Of the whole file. */
+  long rows() {
+    return rows;
   }
 
   List<Group> groups() {

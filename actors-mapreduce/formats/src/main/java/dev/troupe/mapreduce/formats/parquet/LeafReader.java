@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.formats.parquet;
 
+import dev.troupe.mapreduce.formats.StoredType;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,10 +42,10 @@ final class LeafReader implements Supplier<Object> {
   /** Null until the page's first value, since a page without any may lack its encoding's header. */
   private Decoders.Values values;
 
-  LeafReader(SchemaNode leaf, int heapShare) {
+  LeafReader(SchemaNode leaf, StoredType type, int heapShare) {
     this.leaf = leaf;
     this.heapShare = heapShare;
-    decoders = new Decoders(leaf, heapShare);
+    decoders = new Decoders(leaf, type, heapShare);
     dataPage = new PageBuffer(heapShare / 2);
     dictionaryPage = new PageBuffer(heapShare / 2);
   }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.formats.parquet;
 
+import dev.troupe.mapreduce.formats.Intervals;
 import dev.troupe.mapreduce.formats.StoredType;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
@@ -15,7 +16,6 @@ import org.apache.parquet.format.Type;
 /** Finds what a leaf's stored values mean, from its logical type or the older converted type. */
 final class LeafType {
   private static final long JULIAN_DAY_OF_EPOCH = 2_440_588;
-  private static final long SECONDS_PER_DAY = 86_400;
 
   private LeafType() {}
 
@@ -53,6 +53,7 @@ final class LeafType {
       case TIME_MICROS -> StoredType.time(StoredType.MICROS);
       case TIMESTAMP_MILLIS -> StoredType.timestamp(StoredType.MILLIS, true);
       case TIMESTAMP_MICROS -> StoredType.timestamp(StoredType.MICROS, true);
+      case INTERVAL -> Intervals.MONTHS_DAYS_MILLIS;
       case UINT_32, UINT_64 -> unsigned(leaf.type);
       default -> physical(leaf.type);
     };
@@ -88,7 +89,7 @@ final class LeafType {
     long days = time.getInt(Long.BYTES) - JULIAN_DAY_OF_EPOCH;
     long nanos = time.getLong(0);
     // Spark's microseconds overflow for the farthest years, and the same overflow brings them back.
-    long micros = days * SECONDS_PER_DAY * StoredType.MICROS + nanos / 1_000;
+    long micros = days * StoredType.SECONDS_PER_DAY * StoredType.MICROS + nanos / 1_000;
     return Instant.ofEpochSecond(
         micros / StoredType.MICROS, micros % StoredType.MICROS * 1_000 + nanos % 1_000);
   }

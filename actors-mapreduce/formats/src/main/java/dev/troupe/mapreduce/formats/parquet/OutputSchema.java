@@ -20,16 +20,19 @@ import org.apache.parquet.format.Type;
 /** Makes a file's schema from its columns, with the standard layouts of lists and maps. */
 final class OutputSchema {
   private static final int DIGITS_OF_LONG = 18;
+  private static final int DIGITS_OF_SPARK = 38;
 
   private final List<SchemaElement> elements = new ArrayList<>();
   private final TimeUnit unit;
+  private final boolean textTimes;
 
-  private OutputSchema(boolean nanos) {
+  private OutputSchema(boolean nanos, boolean textTimes) {
+    this.textTimes = textTimes;
     unit = nanos ? TimeUnit.NANOS(new NanoSeconds()) : TimeUnit.MICROS(new MicroSeconds());
   }
 
-  static List<SchemaElement> of(List<Column> columns, boolean nanos) {
-    OutputSchema schema = new OutputSchema(nanos);
+  static List<SchemaElement> of(List<Column> columns, boolean nanos, boolean textTimes) {
+    OutputSchema schema = new OutputSchema(nanos, textTimes);
     schema.elements.add(new SchemaElement("schema").setNum_children(columns.size()));
     columns.forEach(schema::add);
     return schema.elements;
@@ -41,7 +44,7 @@ final class OutputSchema {
             .setRepetition_type(
                 column.optional() ? FieldRepetitionType.OPTIONAL : FieldRepetitionType.REQUIRED);
     elements.add(element);
-    switch (column.kind()) {
+    switch (isText(column) ? Column.Kind.STRING : column.kind()) {
       case BOOLEAN -> element.setType(Type.BOOLEAN);
       case INT -> element.setType(Type.INT32);
       case LONG -> element.setType(Type.INT64);
@@ -75,6 +78,11 @@ final class OutputSchema {
               column.child(1).with("value", column.child(1).optional()));
       case RECORD -> group(element, column.children());
     }
+  }
+
+  /** Spark refuses a whole file for one time of day, or for one wider decimal. */
+  private boolean isText(Column column) {
+    return column.kind() == Column.Kind.TIME ? textTimes : column.precision() > DIGITS_OF_SPARK;
   }
 
   private void repeated(SchemaElement outer, String name, Column... fields) {

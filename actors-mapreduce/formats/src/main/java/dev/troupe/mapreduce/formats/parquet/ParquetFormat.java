@@ -64,10 +64,12 @@ public final class ParquetFormat implements BinaryFormat {
   @Override
   public RowWriter writer(JobSpec job, List<Column> columns, OutputStream out) throws IOException {
     LibraryLog.quiet();
+    Parameters parameters = new Parameters(job.parameters());
     return new ParquetWriter(
         columns,
         Compression.named(OutputPacking.nameIn(job)),
-        TableParameters.writesNanos(new Parameters(job.parameters())),
+        TableParameters.writesNanos(parameters),
+        TableParameters.writesTimesAsText(parameters),
         out);
   }
 }

@@ -1,14 +1,21 @@
 package dev.troupe.mapreduce.formats.parquet;
 
+import dev.troupe.mapreduce.formats.ColumnValues;
+import dev.troupe.mapreduce.formats.RefusedColumn;
+import dev.troupe.mapreduce.formats.metadata.Meaning;
+import dev.troupe.mapreduce.formats.metadata.RangeIndex;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.Rows;
 import java.io.IOException;
-import java.util.HashMap;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -20,7 +27,7 @@ final class ParquetRows implements Rows {
 
   private final RandomInput file;
   private final Iterator<Footer.Group> groups;
-  private final Map<Integer, LeafReader> leaves = new HashMap<>();
+  private final Collection<LeafReader> leaves;
   private final PageBuffer packedPages = new PageBuffer(HEAP / 4);
   private final List<Column> columns;
   private final int[] wanted;
@@ -35,12 +42,24 @@ final class ParquetRows implements Rows {
     this.file = file;
     Footer footer = new Footer(file, split);
     SchemaNode schema = footer.schema();
-    List<SchemaNode> read = schema.leaves(names);
-    read.forEach(leaf -> leaves.put(leaf.index(), new LeafReader(leaf, HEAP / read.size())));
-    List<Assembly.Field> fields =
-        schema.children().stream().map(new Assembly(leaves)::field).toList();
-    columns = fields.stream().map(Assembly.Field::column).toList();
-    sources = fields.stream().map(Assembly.Field::values).toArray(Supplier<?>[]::new);
+    Assembly assembly = new Assembly(Math.max(1, HEAP / Math.max(1, schema.leaves(names).size())));
+    Meaning meaning = footer.metadata().meaning();
+    List<ColumnValues> fields = new ArrayList<>();
+    for (SchemaNode node : schema.children()) {
+      Meaning own = meaning.part(node.name());
+      try {
+        fields.add(
+            names.test(node.name())
+                ? assembly.field(node, own)
+                : new ColumnValues(Assembly.describe(node, own), null));
+      } catch (BadValue e) {
+        throw RefusedColumn.failure(node.name(), e);
+      }
+    }
+    rangeIndex(footer, names).ifPresent(fields::add);
+    leaves = assembly.readers();
+    columns = fields.stream().map(ColumnValues::column).toList();
+    sources = fields.stream().map(ColumnValues::values).toArray(Supplier<?>[]::new);
     wanted =
         IntStream.range(0, columns.size()).filter(i -> names.test(columns.get(i).name())).toArray();
     values = new Object[columns.size()];
@@ -50,13 +69,36 @@ final class ParquetRows implements Rows {
     bytesPerRow = split.length() == 0 ? Long.BYTES : (double) split.length() / Math.max(1, rows);
   }
 
+  /** The default index is no data, so only a job that names it gets it. */
+  private Optional<ColumnValues> rangeIndex(Footer footer, Predicate<String> names)
+      throws IOException {
+    List<String> stored = footer.schema().children().stream().map(SchemaNode::name).toList();
+    RangeIndex index = footer.metadata().rangeIndex(stored).orElse(null);
+    if (index == null || (!index.named() && index.length() != footer.rows())) {
+      return Optional.empty();
+    }
+    boolean read = names.test(index.name());
+    boolean readsAnyName = names.test("");
+    if (index.isDefault() && (!read || readsAnyName)) {
+      return Optional.empty();
+    } else if (read && index.length() != footer.rows()) {
+      throw RefusedColumn.failure(index.name(), index.misfit(footer.rows()));
+    }
+    return Optional.of(
+        new ColumnValues(Column.of(index.name(), Column.Kind.LONG), () -> index.at(nextRow)));
+  }
+
   @Override
   public boolean next() {
     if (nextRow == groupEnd && !nextGroup()) {
       return false;
     }
     for (int column : wanted) {
-      values[column] = sources[column].get();
+      try {
+        values[column] = sources[column].get();
+      } catch (BadValue e) {
+        throw new UncheckedIOException(RefusedColumn.failure(columns.get(column).name(), e));
+      }
     }
     nextRow++;
     count++;
@@ -64,14 +106,14 @@ final class ParquetRows implements Rows {
   }
 
   private boolean nextGroup() {
-    if (!leaves.values().stream().allMatch(LeafReader::isAtEnd)) {
+    if (!leaves.stream().allMatch(LeafReader::isAtEnd)) {
       throw new IllegalStateException("a column has more values than its row group has rows");
     }
     if (!groups.hasNext()) {
       return false;
     }
     Footer.Group group = groups.next();
-    leaves.values().forEach(leaf -> leaf.begin(file, group, packedPages));
+    leaves.forEach(leaf -> leaf.begin(file, group, packedPages));
     nextRow = group.firstRow();
     groupEnd = nextRow + group.rows();
     return true;

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.formats.parquet;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.formats.metadata.TextTimes;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.RowWriter;
 import java.io.ByteArrayOutputStream;
@@ -22,6 +23,7 @@ import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.ColumnOrder;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.KeyValue;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.TypeDefinedOrder;
 import org.apache.parquet.format.Util;
@@ -54,7 +56,12 @@ final class ParquetWriter implements RowWriter {
   /** Stays true after a row that has failed. */
   private boolean withinRow;
 
-  ParquetWriter(List<Column> columns, CompressionCodec codec, boolean nanos, OutputStream out)
+  ParquetWriter(
+      List<Column> columns,
+      CompressionCodec codec,
+      boolean nanos,
+      boolean textTimes,
+      OutputStream out)
       throws IOException {
     this.columns = columns;
     this.codec = codec;
@@ -62,8 +69,13 @@ final class ParquetWriter implements RowWriter {
     this.out = out;
     // Readers trust statistics only if they can parse the writer's version.
     footer =
-        new FileMetaData(1, OutputSchema.of(columns, nanos), 0, new ArrayList<>())
+        new FileMetaData(1, OutputSchema.of(columns, nanos, textTimes), 0, new ArrayList<>())
             .setCreated_by("troupe version 1.0.0 (build 1)");
+    if (textTimes) {
+      TextTimes.note(columns)
+          .ifPresent(
+              note -> footer.addToKey_value_metadata(new KeyValue(TextTimes.KEY).setValue(note)));
+    }
     schema = SchemaNode.root(footer.schema);
     footer.setColumn_orders(
         schema.leaves().map(leaf -> ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())).toList());

@@ -71,6 +71,10 @@ record SchemaNode(
             || (element.isSetLogicalType() && element.logicalType.isSetMAP()));
   }
 
+  boolean isVariant() {
+    return element.isSetLogicalType() && element.logicalType.isSetVARIANT();
+  }
+
   private boolean wrapsRepeated() {
     return children.size() == 1 && children.get(0).isRepeated();
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.mapreduce.formats.StoredType;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.PlainText;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.parquet.column.ColumnWriter;
 import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.Type;
 import org.apache.parquet.io.api.Binary;
 
 /** Takes a column's plain values apart into its leaves' values and levels. It rounds nothing. */
@@ -137,6 +139,8 @@ final class Shredder {
         }
       }
       return bytes;
+    } else if (column.kind() != Column.Kind.BYTES && node.element().type == Type.BYTE_ARRAY) {
+      return PlainText.of(value).getBytes(UTF_8);
     } else if (value instanceof BigDecimal decimal) {
       byte[] shortest = unscaled(decimal).unscaledValue().toByteArray();
       byte[] fixed = new byte[node.element().type_length];
