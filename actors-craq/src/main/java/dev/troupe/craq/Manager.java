@@ -169,7 +169,8 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
 
   @Override
   public RetentionCriteria retentionCriteria() {
-    return RetentionCriteria.snapshotEvery(SNAPSHOT_EVENTS, 1).withDeleteEventsOnSnapshot();
+    // Pekko deletes within as many intervals as it keeps; a write of several events can skip one.
+    return RetentionCriteria.snapshotEvery(SNAPSHOT_EVENTS, 2).withDeleteEventsOnSnapshot();
   }
 
   @Override

@@ -95,7 +95,7 @@ final class AttemptHistory
   @Override
   public SignalHandler<HistoryState> signalHandler() {
     // A restart after a failed write may have dropped the order to write.
-    return newSignalHandlerBuilder()
+    return signals()
         .onSignal(
             RecoveryCompleted.class, (state, signal) -> context.getSelf().tell(Write.INSTANCE))
         .build();

@@ -128,7 +128,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
 
   @Override
   public SignalHandler<JobState> signalHandler() {
-    return newSignalHandlerBuilder()
+    return signals()
         .onSignal(
             RecoveryCompleted.class,
             (state, signal) -> {

@@ -184,9 +184,7 @@ public final class JobRegistry
 
   @Override
   public SignalHandler<RegistryState> signalHandler() {
-    return newSignalHandlerBuilder()
-        .onSignal(RecoveryCompleted.class, (state, signal) -> beginAnew(state))
-        .build();
+    return signals().onSignal(RecoveryCompleted.class, (state, signal) -> beginAnew(state)).build();
   }
 
   /** Not with {@link Recovered}: the commands that have waited come first, and may spawn. */

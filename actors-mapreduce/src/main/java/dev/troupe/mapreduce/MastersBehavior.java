@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.StashGuard;
 import java.time.Duration;
@@ -8,12 +9,19 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.typed.DeleteSnapshotsCompleted;
+import org.apache.pekko.persistence.typed.DeletionTarget;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /** An actor that keeps its events in the masters' journal, and restarts when a write fails. */
 abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
@@ -70,6 +78,28 @@ abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
   /** Only the latest snapshot stays, and the events behind it. */
   static RetentionCriteria snapshotEvery(int events) {
     return RetentionCriteria.snapshotEvery(events, 1).withDeleteEventsOnSnapshot();
+  }
+
+  /** What a subclass begins its signal handler with. */
+  final SignalHandlerBuilder<S> signals() {
+    return newSignalHandlerBuilder()
+        .onSignal(DeleteSnapshotsCompleted.class, (state, done) -> deleteOlder(done.target()));
+  }
+
+  /**
+   * Pekko deletes the snapshots of just one interval. It would miss some for good, since a write of
+   * several events shifts a snapshot, and each job gives its coordinator another interval.
+   */
+  private void deleteOlder(DeletionTarget deleted) {
+    if (deleted instanceof DeletionTarget.Criteria range && range.selection().minSequenceNr() > 0) {
+      var older =
+          SnapshotSelectionCriteria.create(range.selection().minSequenceNr() - 1, Long.MAX_VALUE);
+      Persistence.get(context.getSystem())
+          .snapshotStoreFor(snapshotPluginId(), ConfigFactory.empty())
+          .tell(
+              new SnapshotProtocol.DeleteSnapshots(persistenceId().id(), older),
+              Adapter.toClassic(context.getSelf()));
+    }
   }
 
   /** For a state that is stored as a message of its own. */

@@ -162,7 +162,8 @@ public final class LockServer
 
   @Override
   public RetentionCriteria retentionCriteria() {
-    return RetentionCriteria.snapshotEvery(100, 1).withDeleteEventsOnSnapshot();
+    // Pekko deletes within as many intervals as it keeps; a write of several events can skip one.
+    return RetentionCriteria.snapshotEvery(100, 2).withDeleteEventsOnSnapshot();
   }
 
   @Override
