@@ -292,7 +292,7 @@ public final class JobRegistry
     Decision decision = admission.decide(state, submit, planned.plan(), planned.failure());
     if (decision instanceof Refuse refusal) {
       refuse(submit, refusal.again(), refusal.why());
-      if (!refusal.again()) {
+      if (!refusal.again() && JobPlan.isId(submit.job())) {
         files.delete(JobPaths.folder(submit.job())); // its jar
       }
       return Effect().none();

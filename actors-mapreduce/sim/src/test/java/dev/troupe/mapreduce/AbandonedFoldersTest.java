@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.testkit.sim.SimNode;
@@ -62,6 +63,16 @@ class AbandonedFoldersTest {
     assertThat(jobs.paths()).containsExactly(JAR);
     pass(3);
     assertThat(jobs.paths()).isEmpty();
+  }
+
+  @Test
+  void aRefusedIdThatIsAPathDeletesNothingOfAnotherJob() {
+    pass(1);
+    JobSpec spec = OneOwner.spec("/text", "/out");
+    assertThatThrownBy(() -> jobs.ask(client -> client.submit("job/job.jar", spec)))
+        .hasMessageContaining("a job's id has");
+    pass(1);
+    assertThat(jobs.paths()).containsExactly(JAR);
   }
 
   @Test
