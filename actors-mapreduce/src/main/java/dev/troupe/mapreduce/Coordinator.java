@@ -259,7 +259,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
       scheduler.giveOutWhileReducing();
     } else if (state instanceof Committing && !moving) {
       moving = true;
-      context.pipeToSelf(moveOutput(), (done, failure) -> new OutputMoved(failure));
+      context.pipeToSelf(moveOutput(state), (done, failure) -> new OutputMoved(failure));
     }
     scheduler.declineUnused(state instanceof Mapping ? TaskId.Kind.MAP : TaskId.Kind.REDUCE);
   }
@@ -341,7 +341,8 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
     AttemptId attempt = draft.attempt().id();
     if (scheduler.beginsMove(attempt.task())) {
       context.pipeToSelf(
-          commit().commitTask(attempt), (done, failure) -> new PartMoved(draft, failure));
+          commit().commitTask(attempt, draft.attempt().counters()),
+          (done, failure) -> new PartMoved(draft, failure));
     }
   }
 
@@ -359,11 +360,11 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
     return carryOut(state, reader);
   }
 
-  private CompletionStage<Done> moveOutput() {
+  private CompletionStage<Done> moveOutput(JobState state) {
     String folder = setup.spec().outputFolder();
     return setup.spec().isMapOnly() && setup.splits().isEmpty()
         ? setup.files().makeFolder(folder)
-        : commit().commitJob();
+        : commit().commitJob(state.progress.counters());
   }
 
   private OutputCommit commit() {

@@ -111,8 +111,7 @@ public final class GfsJobFiles implements JobFiles {
                     Source.from(found.files())
                         .mapAsync(AT_ONCE, this::withLength)
                         .runWith(Sink.seq(), system)
-                        .thenApply(
-                            files -> new InputListing(files, found.hidden(), found.empty()))));
+                        .thenApply(found::withFiles)));
   }
 
   /** The master does not know how long the last chunk of a file of records is. */

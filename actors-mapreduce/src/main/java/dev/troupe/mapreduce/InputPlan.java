@@ -32,6 +32,7 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
   static CompletionStage<InputPlan> of(JobSpec spec, JobFiles files, Workers workers, int most) {
     return files
         .listing(spec.inputs())
+        .thenApply(listing -> listing.checked(spec.parameters()))
         .thenCompose(
             listing -> {
               boolean share = FileList.isAllowed(spec) && files.knowsLists() && !workers.anyOld();

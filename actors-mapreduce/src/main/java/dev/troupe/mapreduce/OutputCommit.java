@@ -2,11 +2,14 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.output.EmptyParts;
 import dev.troupe.mapreduce.task.output.FolderWriter;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -29,6 +32,16 @@ record OutputCommit(JobFiles files, String job, JobSpec spec) {
     return JobPaths.folder(job) + "/committed";
   }
 
+  /** Has the first part if that is empty. It becomes the output if all others are, too. */
+  private String withoutRows() {
+    return JobPaths.folder(job) + "/without-rows";
+  }
+
+  private String partName(TaskId task) {
+    String part = JobPaths.part(job, spec, task);
+    return part.substring(part.lastIndexOf('/'));
+  }
+
   /** Saves an attempt's local output as its draft. */
   CompletionStage<Done> saveDraft(
       AttemptId attempt, Path output, LocalDisk disk, LongConsumer progress) {
@@ -36,8 +49,7 @@ record OutputCommit(JobFiles files, String job, JobSpec spec) {
     if (!hasFolders()) {
       return files.save(output, draft, progress);
     }
-    String part = JobPaths.part(job, spec, attempt.task());
-    String name = part.substring(part.lastIndexOf('/'));
+    String name = partName(attempt.task());
     return files
         .makeFolder(draft)
         .thenCompose(made -> disk.get(() -> FolderWriter.filesIn(output)))
@@ -50,8 +62,12 @@ record OutputCommit(JobFiles files, String job, JobSpec spec) {
   }
 
   /** Makes an attempt's draft its task's output. */
-  CompletionStage<Done> commitTask(AttemptId attempt) {
-    if (!hasFolders()) {
+  CompletionStage<Done> commitTask(AttemptId attempt, Map<String, Long> counters) {
+    if (EmptyParts.areAll(spec, counters)) {
+      return attempt.task().number() == 0
+          ? files.move(JobPaths.draft(attempt), withoutRows() + partName(attempt.task()), true)
+          : CompletableFuture.completedStage(Done.getInstance());
+    } else if (!hasFolders()) {
       return files.move(JobPaths.draft(attempt), JobPaths.part(job, spec, attempt.task()), true);
     }
     String folder = committed() + "/" + attempt.task();
@@ -66,8 +82,15 @@ record OutputCommit(JobFiles files, String job, JobSpec spec) {
   }
 
   /** Makes the output appear, whole and at once. */
-  CompletionStage<Done> commitJob() {
-    if (!hasFolders()) {
+  CompletionStage<Done> commitJob(Map<String, Long> counters) {
+    if (EmptyParts.areAll(spec, counters)) {
+      // A coordinator of 60466c04 has put all parts into the usual folder.
+      return files
+          .exists(JobPaths.output(job))
+          .thenCompose(
+              usual ->
+                  usual ? moveOutput() : files.move(withoutRows(), spec.outputFolder(), false));
+    } else if (!hasFolders()) {
       return moveOutput();
     }
     return files

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
 import java.lang.reflect.Proxy;
 import java.util.HashSet;
@@ -16,9 +17,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A coordinator crashes at each step of committing folders, and the next one completes them. */
 class OutputCommitTest {
@@ -35,26 +39,28 @@ class OutputCommitTest {
 
   private int callsLeft;
 
+  private final JobFiles files =
+      (JobFiles)
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(),
+              new Class<?>[] {JobFiles.class},
+              (proxy, method, arguments) ->
+                  CompletableFuture.supplyAsync(
+                      () -> call(method.getName(), arguments), Runnable::run));
+
   @Test
   void theFilesOfTwoAttemptsNeverMix() {
-    JobFiles files =
-        (JobFiles)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {JobFiles.class},
-                (proxy, method, arguments) ->
-                    CompletableFuture.supplyAsync(
-                        () -> call(method.getName(), arguments), Runnable::run));
     OutputCommit commit = new OutputCommit(files, "job", SPEC);
     Set<List<String>> results = new HashSet<>();
     for (int crash = 0; crash < 8; crash++) {
       paths.clear();
       callsLeft = crash;
-      boolean journalled = succeeds(commit.commitTask(attempt(0, "a", "b")));
-      if (!journalled || !succeeds(commit.commitJob())) {
+      boolean journalled = succeeds(commit.commitTask(attempt(0, "a", "b"), Map.of()));
+      if (!journalled || !succeeds(commit.commitJob(Map.of()))) {
         callsLeft = Integer.MAX_VALUE;
-        assertThat(journalled || succeeds(commit.commitTask(attempt(1, "b", "c")))).isTrue();
-        assertThat(succeeds(commit.commitJob())).isTrue();
+        assertThat(journalled || succeeds(commit.commitTask(attempt(1, "b", "c"), Map.of())))
+            .isTrue();
+        assertThat(succeeds(commit.commitJob(Map.of()))).isTrue();
       }
       results.add(filesIn("/out").toList());
     }
@@ -62,6 +68,43 @@ class OutputCommitTest {
         .containsExactlyInAnyOrder(
             List.of("/out/key=a/part", "/out/key=b/part"),
             List.of("/out/key=b/part", "/out/key=c/part"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,0,0", "0,5,1", "5,0,0", "5,5,0 1"})
+  void anEmptyPartOfCsvStaysOnlyInAnEmptyTable(long first, long second, String kept) {
+    JobSpec csv =
+        JobBuilder.describe(
+            new WordCount(),
+            List.of("/in"),
+            "/out",
+            Map.of("output.kind", "csv"),
+            Optional.empty());
+    OutputCommit commit = new OutputCommit(files, "job", csv);
+    List<AttemptId> attempts =
+        Stream.of(0, 1).map(task -> new AttemptId("job", TaskId.reduce(task), 0)).toList();
+    List<Supplier<CompletionStage<Done>>> steps =
+        List.of(
+            () -> commit.commitTask(attempts.get(0), rows(first)),
+            () -> commit.commitTask(attempts.get(1), rows(second)),
+            () -> commit.commitJob(rows(first + second)));
+    for (int crash = 0; crash < 5; crash++) {
+      paths.clear();
+      attempts.forEach(attempt -> paths.add(JobPaths.draft(attempt)));
+      callsLeft = crash;
+      for (Supplier<CompletionStage<Done>> step : steps) {
+        if (!succeeds(step.get())) {
+          callsLeft = Integer.MAX_VALUE;
+          assertThat(succeeds(step.get())).isTrue();
+        }
+      }
+      assertThat(filesIn("/out"))
+          .isEqualTo(Stream.of(kept.split(" ")).map("/out/part-r-0000%s.csv"::formatted).toList());
+    }
+  }
+
+  private static Map<String, Long> rows(long count) {
+    return Map.of(Counters.REDUCE_OUTPUT_RECORDS, count);
   }
 
   private static boolean succeeds(CompletionStage<?> step) {

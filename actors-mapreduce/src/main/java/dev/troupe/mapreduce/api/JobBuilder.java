@@ -358,7 +358,7 @@ public final class JobBuilder {
     }
     set(
         TableParameters.COLUMNS + type.getName(),
-        String.join(",", ColumnNames.of(RecordColumns.of("row", row).children())));
+        TableParameters.componentList(ColumnNames.of(RecordColumns.of("row", row).children())));
     return InputKind.TABLE;
   }
 

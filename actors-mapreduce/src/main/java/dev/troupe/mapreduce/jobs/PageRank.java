@@ -104,6 +104,7 @@ public final class PageRank implements Chain {
     public void map(Long offset, String line, Context<String, List<String>> context) {
       StringTokenizer names = new StringTokenizer(line);
       if (!names.hasMoreTokens() || line.startsWith("#")) {
+        context.count("blank lines and comments skipped", 1);
         return;
       }
       String page = names.nextToken();

@@ -28,6 +28,15 @@ public final class ChainRun implements Steps {
     void commit(String folder) throws InterruptedException;
 
     void delete(String folder) throws InterruptedException;
+
+    /** The absolute path of the chain's output. */
+    String output();
+
+    /** The names in a folder; none if it is not there. */
+    List<String> names(String folder);
+
+    /** The paths of the files that a job would read for this input, in their order. */
+    List<String> files(String input);
   }
 
   private static final class StepFailed extends RuntimeException {
@@ -102,6 +111,11 @@ public final class ChainRun implements Steps {
         step.error(),
         begunMillis,
         step.endedMillis());
+  }
+
+  /** For Troupe's own chains, which look at the files around their output. */
+  public Backend backend() {
+    return backend;
   }
 
   @Override

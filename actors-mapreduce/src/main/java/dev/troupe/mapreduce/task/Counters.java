@@ -32,6 +32,15 @@ public final class Counters {
   /** Rows of CSV that were left out because they are empty. */
   public static final String EMPTY_ROWS = "empty rows skipped";
 
+  /** Lines of CSV and JSON Lines that were left out because they are blank. */
+  public static final String BLANK_LINES = "blank lines skipped";
+
+  /** Lines that {@code csv.skip-lines} has left out. */
+  public static final String TITLE_LINES = "lines above the header skipped";
+
+  /** Files of CSV that have a header and no row. */
+  public static final String HEADER_ONLY_FILES = "files with only a header";
+
   /** Map tasks that ran on a node with their input (§3.4). */
   public static final String LOCAL_MAPS = "map tasks beside their data";
 
@@ -53,6 +62,9 @@ public final class Counters {
           HIDDEN_FILES,
           REPLACED_LINES,
           EMPTY_ROWS,
+          BLANK_LINES,
+          TITLE_LINES,
+          HEADER_ONLY_FILES,
           LOCAL_MAPS);
 
   private Counters() {}

@@ -37,7 +37,8 @@ public final class LocalFiles {
       throw new InvalidJobException("files of records are in GFS only");
     }
     job.inputs().forEach(NativeText::fileName);
-    InputListing listing = LocalTree.await(FileWalk.inputs(new LocalTree(), job.inputs()));
+    InputListing listing =
+        LocalTree.await(FileWalk.inputs(new LocalTree(), job.inputs())).checked(job.parameters());
     for (Entry file : listing.files()) {
       Path path = Path.of(file.path());
       if (file.length() == 0 && LocalTree.leadsNowhere(path)) {

@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.scratch.LocalGuard;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.output.EmptyParts;
 import dev.troupe.mapreduce.task.output.FolderWriter;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class LocalRunner {
 
   private static final EngineSettings SETTINGS = new EngineSettings(96 << 20, 64, false);
+  private static final String EMPTY_PART = "without-rows";
 
   private final JobSpec job;
   private final JobClasses classes;
@@ -44,6 +46,9 @@ public final class LocalRunner {
   private final List<List<ReduceTask.Segment>> partitions = new ArrayList<>();
   private final LocalVersions versions = new LocalVersions();
   private int maps;
+
+  /** Where the first part without rows belongs, if the table has no other. */
+  private Path firstEmpty;
 
   private LocalRunner(JobSpec job, JobClasses classes, Path folder) {
     this.job = job;
@@ -217,22 +222,39 @@ public final class LocalRunner {
       }
     }
     for (int i = 0; i < job.reducers(); i++) {
-      move(reduce(i, partitions.get(i)).output(), part(parts, partName(i)));
+      ReduceResult result = reduce(i, partitions.get(i));
+      keepPart(result.output(), result.counters(), part(parts, partName(i)));
+    }
+    if (firstEmpty != null && EmptyParts.areAll(job, counters)) {
+      Files.move(folder.resolve(EMPTY_PART), firstEmpty);
     }
   }
 
   private void keep(MapResult result, Path parts) throws IOException {
-    Path file =
-        job.isMapOnly()
-            ? part(parts, String.format(Locale.ROOT, "part-m-%05d", maps))
-            : folder.resolve("map-" + maps);
-    move(result.output(), file);
+    Path file = folder.resolve("map-" + maps);
+    if (job.isMapOnly()) {
+      Path part = part(parts, String.format(Locale.ROOT, "part-m-%05d", maps));
+      keepPart(result.output(), result.counters(), part);
+    } else {
+      move(result.output(), file);
+    }
     for (int i = 0; i < job.reducers(); i++) {
       partitions
           .get(i)
           .add(new ReduceTask.Segment(maps, file, result.offset(i), result.lengths().get(i)));
     }
     maps++;
+  }
+
+  private void keepPart(Path output, Map<String, Long> ofTask, Path part) throws IOException {
+    if (!EmptyParts.areAll(job, ofTask)) {
+      move(output, part);
+    } else if (firstEmpty == null) {
+      firstEmpty = part;
+      Files.move(output, folder.resolve(EMPTY_PART));
+    } else {
+      Files.delete(output);
+    }
   }
 
   /** The output of a task that writes folders by a column has a file for each. */

@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,6 +47,28 @@ record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
       throw new UncheckedIOException(e);
     } catch (TaskFailure e) {
       throw new Failed(e);
+    }
+  }
+
+  @Override
+  public String output() {
+    return target.toAbsolutePath().normalize().toString();
+  }
+
+  @Override
+  public List<String> names(String path) {
+    String[] names = Path.of(path).toFile().list();
+    return names == null ? List.of() : List.of(names);
+  }
+
+  @Override
+  public List<String> files(String input) {
+    try {
+      return LocalTree.await(FileWalk.inputs(new LocalTree(), List.of(input))).files().stream()
+          .map(FileTree.Entry::path)
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -53,6 +53,15 @@ final class LocalTree implements FileTree {
     return done(() -> entries(Path.of(path)));
   }
 
+  @Override
+  public String absolute(String folder) {
+    try {
+      return Path.of(folder).toRealPath().toString();
+    } catch (IOException gone) {
+      return Path.of(folder).toAbsolutePath().normalize().toString();
+    }
+  }
+
   private static Optional<Entry> entry(Path path) throws IOException {
     if (Files.isRegularFile(path)) {
       return Optional.of(new Entry(path.toString(), Kind.PLAIN, Files.size(path), CHUNK_BYTES));
@@ -75,7 +84,7 @@ final class LocalTree implements FileTree {
     List<Entry> entries = new ArrayList<>();
     try (Stream<Path> inside = Files.list(path)) {
       for (Path one : inside.toList()) {
-        if (!one.getFileName().toString().matches("(?s)[_.].*")) {
+        if (!one.getFileName().toString().matches("(?s)\\..*|_[^=]*")) {
           NativeText.checked(one); // jobs skip the others
         }
         if (!leadsBack(one)) {

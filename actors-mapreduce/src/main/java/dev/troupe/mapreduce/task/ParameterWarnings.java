@@ -25,7 +25,8 @@ final class ParameterWarnings {
       job.reducers job.split-bytes job.attempts job.silence-seconds job.limit-seconds
       job.heap-megabytes job.skip-bad-records job.check-classes record.max-bytes input.kind
       input.field input.reader input.encoding input.malformed input.unpack
-      input.max-unpacked-bytes input.share-tasks output.compression csv.header csv.separator
+      input.max-unpacked-bytes input.share-tasks input.ignore-table-log output.types-like
+      output.compression csv.header csv.separator
       csv.quote csv.escape csv.skip-lines csv.uneven csv.multiline csv.null input.decimal input.date-format input.timestamp-format input.time-zone
       output.kind output.folders-by output.timestamps output.times
       grep.pattern
@@ -61,7 +62,7 @@ final class ParameterWarnings {
   /** Set by Troupe itself, or followed by a name of the user's. */
   private static final Pattern OPEN =
       Pattern.compile(
-          "job\\.(file|folder|library|mapper|input|group|join|needs)[.-].*|stream\\.env\\..*");
+          "job\\.(file|folder|library|mapper|input|group|join|needs|convert)[.-].*|output\\.type\\..*|stream\\.env\\..*");
 
   private static final Pattern OUR_GROUP = Pattern.compile("(job|csv|input|output|record)\\..*");
   private static final Pattern RESERVED =

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
     name = "head",
     description = {
       "Shows a table's columns and first rows.",
-      "It reads Parquet, Avro, CSV and JSON Lines; of a folder, the first files."
+      "It reads Parquet, Avro, CSV and JSON; of a folder, the first files."
     })
 final class GfsHeadCommand extends FileCommand {
   private static final int MOST_ROWS = 10_000;
@@ -76,7 +76,10 @@ final class GfsHeadCommand extends FileCommand {
   }
 
   private TableHead read(GfsConnection gfs) throws IOException {
-    var files = GfsConnection.await(new GfsJobFiles(gfs.gfs(), gfs.system()).inputs(List.of(path)));
+    var files =
+        GfsConnection.await(new GfsJobFiles(gfs.gfs(), gfs.system()).listing(List.of(path)))
+            .checked(parameters)
+            .files();
     TableHead head = new TableHead(List.of(), List.of());
     for (int i = 0; i < Math.min(MOST_FILES, files.size()) && head.rows().size() < rows; i++) {
       FileStatus file = GfsConnection.await(gfs.gfs().stat(files.get(i).path()));

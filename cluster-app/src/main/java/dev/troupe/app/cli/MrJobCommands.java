@@ -312,13 +312,27 @@ final class MrJobCommands {
 
   @Command(
       name = "convert",
-      description = "Writes a table of Parquet, Avro, CSV or JSON Lines in another format.")
+      description = "Writes a table of Parquet, Avro, CSV or JSON in another format.")
   static final class Converted extends OfPaths {
     @Option(
         names = "--to",
         paramLabel = "FORMAT",
         description = "parquet, csv or json-lines (default: parquet).")
     private String format;
+
+    @Option(
+        names = "--type",
+        paramLabel = "COLUMN=TYPE",
+        description =
+            "A column's type: string, int, long, float, double, decimal, decimal(P,S), boolean,"
+                + " date, time, timestamp, instant or bytes.")
+    private final List<String> types = new ArrayList<>();
+
+    @Option(
+        names = "--like",
+        paramLabel = "TABLE",
+        description = "Take the columns and types of this table of Parquet or Avro.")
+    private String like;
 
     @Override
     Class<?> job() {
@@ -331,6 +345,17 @@ final class MrJobCommands {
         parameters.put(TableParameters.OUTPUT, format);
       }
       parameters.putIfAbsent(TableParameters.OUTPUT, "parquet");
+      for (String type : types) {
+        int mark = type.lastIndexOf('=');
+        if (mark < 1) {
+          throw new ParameterException(
+              spec.commandLine(), "--type takes COLUMN=TYPE, as in zip=string, not '" + type + "'");
+        }
+        parameters.put(Convert.TYPE + type.substring(0, mark), type.substring(mark + 1));
+      }
+      if (like != null) {
+        parameters.put(Convert.LIKE, like);
+      }
       return super.request();
     }
   }

@@ -148,6 +148,21 @@ public record JobSubmission(
     }
 
     @Override
+    public String output() {
+      return target;
+    }
+
+    @Override
+    public List<String> names(String path) {
+      return await(files.names(path));
+    }
+
+    @Override
+    public List<String> files(String input) {
+      return await(files.inputs(List.of(input))).stream().map(JobFiles.InputFile::path).toList();
+    }
+
+    @Override
     public void commit(String step) {
       await(files.move(step, target, false));
     }

@@ -39,6 +39,11 @@ public interface FileTree {
     }
   }
 
+  /** A folder's path from the root, without links, so that its parents can be found. */
+  default String absolute(String folder) {
+    return folder;
+  }
+
   /** What is at a path, if anything. */
   CompletionStage<Optional<Entry>> stat(String path);
 

@@ -25,53 +25,57 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class FileWalk {
 
-  /** Hadoop's FileInputFormat leaves out the names that begin with these. */
-  private static final String HIDDEN_FROM_JOBS = "_.";
+  /** Ends the name of a file that {@code hadoop fs -put} has not finished. */
+  private static final String UNFINISHED = "._COPYING_";
 
   /** Any number of folders, also none. As the last part it is a {@code *}, as in zsh. */
   private static final String ANY_FOLDERS = "**";
 
   private final FileTree tree;
-  private final String hiddenMarks;
+  private final boolean forJob;
   private final Map<String, CompletionStage<List<Entry>>> listed = new ConcurrentHashMap<>();
   private final Set<String> hidden = ConcurrentHashMap.newKeySet();
 
-  private FileWalk(FileTree tree, String hiddenMarks) {
+  private FileWalk(FileTree tree, boolean forJob) {
     this.tree = tree;
-    this.hiddenMarks = hiddenMarks;
+    this.forJob = forJob;
   }
 
   /** Passes over what jobs do not read. */
   public static FileWalk forJob(FileTree tree) {
-    return new FileWalk(tree, HIDDEN_FROM_JOBS);
+    return new FileWalk(tree, true);
   }
 
   /** Passes over names that begin with a dot. */
   public static FileWalk asShell(FileTree tree) {
-    return new FileWalk(tree, ".");
+    return new FileWalk(tree, false);
   }
 
   /** The files of a job. Fails if a path is not there, or nothing matches a pattern. */
   public static CompletionStage<InputListing> inputs(FileTree tree, List<String> inputs) {
-    return Batches.flatMap(inputs, input -> forJob(tree).input(input).thenApply(List::of))
+    LoggedTables tables = new LoggedTables(tree);
+    return Batches.flatMap(inputs, input -> forJob(tree).input(input, tables).thenApply(List::of))
         .thenApply(
             all ->
                 new InputListing(
                     all.stream().flatMap(one -> one.files().stream()).toList(),
                     all.stream().mapToLong(InputListing::hidden).sum(),
-                    all.stream().flatMap(one -> one.empty().stream()).toList()));
+                    all.stream().flatMap(one -> one.empty().stream()).toList(),
+                    all.stream().flatMap(one -> one.tables().stream()).toList()));
   }
 
-  private CompletionStage<InputListing> input(String input) {
+  private CompletionStage<InputListing> input(String input, LoggedTables tables) {
     return named(input)
         .thenCompose(this::withAllBelow)
-        .thenApply(
+        .thenCompose(
             all -> {
               List<Entry> files = byPath(all.stream().filter(entry -> !entry.isFolder()).toList());
               // One alternative may pass over what another names.
               all.forEach(entry -> hidden.remove(entry.path()));
-              return new InputListing(
-                  files, hidden.size(), files.isEmpty() ? List.of(input) : List.of());
+              List<String> empty = files.isEmpty() ? List.of(input) : List.of();
+              return tables
+                  .around(all, listed)
+                  .thenApply(found -> new InputListing(files, hidden.size(), empty, found));
             });
   }
 
@@ -140,7 +144,7 @@ public final class FileWalk {
     Pattern regex = regex(part);
     return list(folder)
         .thenApply(all -> all.stream().filter(e -> regex.matcher(e.name()).matches()).toList())
-        .thenApply(found -> isHidden(part) ? found : visible(found));
+        .thenApply(found -> hasHiddenMark(part) ? found : visible(found));
   }
 
   private static Pattern regex(String part) {
@@ -179,12 +183,21 @@ public final class FileWalk {
   }
 
   private List<Entry> visible(List<Entry> entries) {
-    entries.stream().filter(e -> isHidden(e.name())).forEach(e -> hidden.add(e.path()));
-    return entries.stream().filter(entry -> !isHidden(entry.name())).toList();
+    entries.stream().filter(this::isHidden).forEach(e -> hidden.add(e.path()));
+    return entries.stream().filter(entry -> !isHidden(entry)).toList();
   }
 
-  private boolean isHidden(String name) {
-    return hiddenMarks.indexOf(name.charAt(0)) >= 0;
+  /** As in Spark: a folder such as {@code _day=1} has the rows of a column that begins so. */
+  private boolean isHidden(Entry entry) {
+    if (forJob && entry.isFolder() && entry.name().startsWith("_")) {
+      return !entry.name().contains("=");
+    }
+    return hasHiddenMark(entry.name())
+        || (forJob && !entry.isFolder() && entry.name().endsWith(UNFINISHED));
+  }
+
+  private boolean hasHiddenMark(String name) {
+    return name.startsWith(".") || (forJob && name.startsWith("_"));
   }
 
   private static List<Entry> folders(List<Entry> entries) {

@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param separator none if each file is to tell
  * @param header whether the first row names the columns
+ * @param doubtsHeader whether that is only the default, and not the job's own word
  * @param skipLines how many lines stand above the first row
  * @param backslash whether a backslash escapes quotes, as in what Spark writes
  * @param uneven whether rows may differ in their number of fields
@@ -18,6 +19,7 @@ import java.util.Optional;
 record CsvOptions(
     Optional<Character> separator,
     boolean header,
+    boolean doubtsHeader,
     long skipLines,
     boolean backslash,
     boolean uneven,
@@ -56,6 +58,7 @@ record CsvOptions(
     return new CsvOptions(
         Optional.ofNullable(parameters.asMap().get(SEPARATOR)).map(CsvOptions::separator),
         InputParameters.choice(parameters, HEADER, "true", "false").equals("true"),
+        !parameters.asMap().containsKey(HEADER),
         skipLines,
         InputParameters.choice(parameters, ESCAPE, escapes).equals("backslash"),
         InputParameters.choice(parameters, UNEVEN, "false", "true").equals("true"),

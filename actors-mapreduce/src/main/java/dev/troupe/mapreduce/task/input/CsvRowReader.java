@@ -1,21 +1,20 @@
 package dev.troupe.mapreduce.task.input;
 
-import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-import de.siegmar.fastcsv.reader.StringArrayHandler;
 import dev.troupe.mapreduce.api.CsvRow;
 import dev.troupe.mapreduce.task.Counters;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
-/** Rows of CSV (RFC 4180), which FastCSV parses. Only a table has rows without any content. */
+/**
+ * Rows of CSV (RFC 4180). Only a table has rows without any content: there all their values are
+ * missing, and with one column a blank line is such a row, as DuckDB and polars write it.
+ */
 final class CsvRowReader implements RecordReader<Long, CsvRow> {
 
-  private static final int MOST_FIELDS = 100_000;
+  private static final CsvRow BLANK = new CsvRow(List.of(), List.of(""), "");
 
   /**
    * What the top of a file says about its rows.
@@ -33,69 +32,148 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
   private final CsvOptions options;
   private final BadInput bad;
 
-  /** Null until it is known. */
+  private final Optional<List<String>> components;
+
+  /** Null until it is known, like the parser. */
   private Layout layout;
 
-  /** Null until it is needed, and after it has failed. */
-  private Iterator<String[]> parser;
+  private CsvParser parser;
 
+  /** Null unless the header may be doubted. */
+  private CsvHeader header;
+
+  private boolean begun;
+  private boolean hasOnlyHeader;
+
+  /** Without a header, the layout is read from a row, and blank lines above that may be rows. */
+  private boolean firstRowWaits;
+
+  private long blanksAbove;
+  private long bytesOfBlank;
+  private long offset;
   private List<String> fields;
   private CsvRow row;
-  private boolean keepsEmptyRows;
 
   /**
    * Makes a reader.
    *
    * @param layout none if the split is the whole file
+   * @param components of the job's record, if any; none unless the job reads a table
    */
   CsvRowReader(
-      LineReader reader, Optional<Layout> layout, CsvOptions options, int maxRecord, BadInput bad) {
+      LineReader reader,
+      Optional<Layout> layout,
+      CsvOptions options,
+      Optional<List<String>> components,
+      int maxRecord,
+      BadInput bad) {
     this.reader = reader;
     this.layout = layout.orElse(null);
     this.options = options;
+    this.components = components;
     this.bad = bad;
     lines = new CsvLines(reader, options, maxRecord, bad);
   }
 
   @Override
   public boolean next() {
-    if (layout == null) {
-      if (readLayout().isEmpty()) {
-        return false;
-      }
-      if (!options.header()) {
-        return accept();
-      }
+    if (!begun) {
+      begin();
     }
-    while (lines.begin()) {
-      if (lines.place().offset() >= layout.dataFrom() && !isBlank() && readRow()) {
+    if (firstRowWaits) {
+      return nextOfTop();
+    }
+    while (layout != null && lines.begin()) {
+      if (lines.place().offset() < layout.dataFrom()) {
+        watchIfHeader();
+      } else if (!skipsBlankLine() && readRow()) {
         return true;
       }
+    }
+    if (header != null) {
+      header.decide();
+    }
+    if (hasOnlyHeader) {
+      bad.count(Counters.HEADER_ONLY_FILES);
+      hasOnlyHeader = false;
     }
     return false;
   }
 
+  private void begin() {
+    begun = true;
+    if (layout != null) {
+      parser = new CsvParser(reader, lines, options, layout.separator(), bad);
+      watchHeader(Optional.empty());
+    } else if (readLayout().isPresent()) {
+      firstRowWaits = !options.header();
+      hasOnlyHeader = options.header();
+      watchIfHeader();
+    }
+  }
+
+  /** Of a divided file, the split that has the header also has the rows that may refute it. */
+  private void watchIfHeader() {
+    if (lines.place().offset() == layout.dataFrom() - 1) {
+      watchHeader(Optional.of(where()));
+    }
+  }
+
+  private void watchHeader(Optional<String> place) {
+    if (options.doubtsHeader()) {
+      header = new CsvHeader(layout.names(), place, components, bad);
+    }
+  }
+
+  private boolean nextOfTop() {
+    if (blanksAbove == 0) {
+      firstRowWaits = false;
+      return accept();
+    }
+    offset = lines.place().offset() - blanksAbove-- * bytesOfBlank;
+    row = BLANK;
+    return true;
+  }
+
   /** Reads up to the first row, and that; nothing if there is no row. */
   Optional<Layout> readLayout() {
+    long firstBlank = 0;
     boolean more = lines.begin();
     Optional<Character> hint = more ? CsvSeparator.hint(lines.text()) : Optional.empty();
-    long above = options.skipLines() + (hint.isPresent() ? 1 : 0);
+    more = hint.isPresent() ? lines.begin() : more;
+    for (long above = options.skipLines(); more && above > 0; above--, more = lines.begin()) {
+      bad.count(Counters.TITLE_LINES);
+    }
     for (; more; more = lines.begin()) {
-      if (above-- <= 0 && !isBlank()) {
-        char separator = options.separator().or(() -> hint).orElseGet(this::findSeparator);
-        parser = null;
-        Optional<String> problem = parse(separator);
-        if (problem.isPresent()) {
-          throw bad.failure(lines.place(), problem.get());
-        }
-        if (!isEmptyRow()) {
-          long dataFrom = lines.place().offset() + (options.header() ? 1 : 0);
-          layout = new Layout(separator, names(), fields.size(), dataFrom);
-          break;
-        }
+      if (lines.text().isBlank()) {
+        firstBlank = blanksAbove++ == 0 ? lines.place().offset() : firstBlank;
+      } else if (readsFirstRow(options.separator().or(() -> hint).orElseGet(this::findSeparator))) {
+        break;
       }
     }
+    if (blanksAbove > 0 && !options.header() && blankLinesAreRows()) {
+      bytesOfBlank = (lines.place().offset() - firstBlank) / blanksAbove;
+      layout = new Layout(layout.separator(), layout.names(), 1, firstBlank);
+    } else if (blanksAbove > 0) {
+      bad.count(Counters.BLANK_LINES, blanksAbove);
+      blanksAbove = 0;
+    }
     return Optional.ofNullable(layout);
+  }
+
+  private boolean readsFirstRow(char separator) {
+    parser = new CsvParser(reader, lines, options, separator, bad);
+    Optional<String> problem = parser.parse(OptionalInt.empty());
+    if (problem.isPresent()) {
+      throw bad.failure(lines.place(), problem.get());
+    }
+    fields = parser.fields();
+    if ((options.header() || !isTable()) && isEmptyRow()) {
+      return false;
+    }
+    long dataFrom = lines.place().offset() + (options.header() ? 1 : 0);
+    layout = new Layout(separator, headerNames(), fields.size(), dataFrom);
+    return true;
   }
 
   private char findSeparator() {
@@ -110,7 +188,7 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
                         .formatted(CsvOptions.SEPARATOR)));
   }
 
-  private List<String> names() {
+  private List<String> headerNames() {
     if (!options.header()) {
       return List.of();
     }
@@ -126,100 +204,25 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
 
   /** False if the row that has begun is no record. */
   private boolean readRow() {
-    Optional<String> problem = parse(layout.separator());
-    if (problem.isEmpty() && !(keepsEmptyRows && fields.size() == layout.width()) && isEmptyRow()) {
-      return false;
+    hasOnlyHeader = false;
+    Optional<String> problem = parser.parse(OptionalInt.of(layout.width()));
+    fields = parser.fields();
+    if (problem.isEmpty()) {
+      boolean fits = fields.size() == layout.width();
+      if ((!(isTable() && fits) && isEmptyRow())
+          || (header != null && !header.admits(fields, lines))) {
+        return false;
+      }
     }
     problem = problem.or(this::wrongWidth);
     if (problem.isEmpty()) {
       return accept();
     }
     // A stray quote makes one row of many. The count must not hide how many are lost.
-    for (int i = parser == null ? lines.count() : 1; i > 0; i--) {
+    for (int i = parser.hasFailed() ? lines.count() : 1; i > 0; i--) {
       bad.found(lines.place(), problem.get() + BadInput.HOW_TO_SKIP);
     }
     return false;
-  }
-
-  /** Reads the row that has begun into {@link #fields}, or says what is wrong with it. */
-  private Optional<String> parse(char separator) {
-    if (options.quote() == CsvOptions.Quote.NONE) {
-      fields = CsvQuotes.split(lines.text(), separator, MOST_FIELDS);
-      return fields.size() > MOST_FIELDS
-          ? Optional.of("this row has more than " + MOST_FIELDS + " fields")
-          : malformed();
-    }
-    Optional<String> problem = parseQuoted(separator);
-    if (!options.doubtsQuotes(separator) || !CsvQuotes.hasQuotedField(lines.text(), separator)) {
-      return problem;
-    }
-    if (layout != null || problem.isEmpty()) {
-      refuseSwallowedRows(separator);
-    }
-    bad.count(InputWarnings.QUOTED_ROWS);
-    return problem.map(what -> what + CsvQuotes.HOW_TO_SWITCH_OFF);
-  }
-
-  private void refuseSwallowedRows(char separator) {
-    int width = layout == null ? fields.size() : layout.width();
-    if (CsvQuotes.mayBeSeveralRows(lines.text(), separator, width, options.uneven())) {
-      throw bad.failure(
-          lines.place(),
-          "a quote joins %s lines that look like rows of their own%s, and -D %s=double joins them"
-              .formatted(lines.count(), CsvQuotes.HOW_TO_SWITCH_OFF, CsvOptions.QUOTE));
-    }
-  }
-
-  private Optional<String> malformed() {
-    return lines.isMalformed() ? Optional.of(reader.noText()) : Optional.empty();
-  }
-
-  private Optional<String> parseQuoted(char separator) {
-    if (parser == null) {
-      parser = parser(separator);
-    }
-    try {
-      fields = List.of(parser.next());
-      return malformed();
-    } catch (CsvParseException e) {
-      // The parser wraps whatever its input throws.
-      if (e.getCause() instanceof RuntimeException cause) {
-        throw cause;
-      } else if (e.getCause() instanceof Error cause) {
-        throw cause;
-      }
-      parser = null;
-      return Optional.of(lines.isExhausted() ? "a quoted field is never closed" : explained(e));
-    }
-  }
-
-  /** {@link CsvLines} bounds the size of a row. */
-  private Iterator<String[]> parser(char separator) {
-    return CsvReader.builder()
-        .fieldSeparator(separator)
-        .skipEmptyLines(false)
-        .allowUnclosedQuote(false)
-        .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
-        .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-        .maxBufferSize(Integer.MAX_VALUE)
-        .build(
-            StringArrayHandler.builder()
-                .maxFields(MOST_FIELDS)
-                .maxRecordSize(Integer.MAX_VALUE)
-                .maxFieldSize(Integer.MAX_VALUE)
-                .build(),
-            lines)
-        .iterator();
-  }
-
-  /** The parser counts only the lines that it has got, so its own line number is left out. */
-  private String explained(CsvParseException e) {
-    String what = e.getMessage().replaceAll(" ?\\(?(record )?starting at line \\d+\\)?", "");
-    return "this row is no CSV: "
-        + what
-        + (lines.text().contains("\\\"") && !options.backslash()
-            ? "; -D %s=backslash reads \\\" as a quote".formatted(CsvOptions.ESCAPE)
-            : "");
   }
 
   private Optional<String> wrongWidth() {
@@ -237,18 +240,33 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
                 CsvOptions.SKIP_LINES));
   }
 
-  /** In a table, a row of empty fields is one whose values are all missing. */
-  void keepEmptyRows() {
-    keepsEmptyRows = true;
+  /** The names in the header, once {@link #next} was called; none without one. */
+  List<String> names() {
+    return layout == null ? List.of() : layout.names();
   }
 
   char separator() {
     return layout.separator();
   }
 
-  private boolean isBlank() {
-    return lines.text().isBlank()
-        && !(keepsEmptyRows && layout != null && lines.text().indexOf(layout.separator()) >= 0);
+  private boolean isTable() {
+    return components.isPresent();
+  }
+
+  private boolean blankLinesAreRows() {
+    return isTable() && layout != null && layout.width() == 1;
+  }
+
+  /** Counts the line if it is blank and no row. */
+  private boolean skipsBlankLine() {
+    boolean skips =
+        lines.text().isBlank()
+            && !blankLinesAreRows()
+            && lines.text().indexOf(layout.separator()) < 0;
+    if (skips) {
+      bad.count(Counters.BLANK_LINES);
+    }
+    return skips;
   }
 
   /** Counts the row if it is. */
@@ -268,18 +286,21 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
       all = new ArrayList<>(fields);
       all.addAll(Collections.nCopies(layout.width() - fields.size(), ""));
     }
+    offset = lines.place().offset();
     row = new CsvRow(layout.names(), all, lines.text());
     return true;
   }
 
   @Override
   public String where() {
-    return lines.place().with(lines.text());
+    return firstRowWaits
+        ? new BadInput.Place(offset, 0).toString()
+        : lines.place().with(lines.text());
   }
 
   @Override
   public Long key() {
-    return lines.place().offset();
+    return offset;
   }
 
   @Override
@@ -292,8 +313,12 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
     return reader.bytesRead();
   }
 
+  /** A reader that stops early must not pass over a doubt about the header. */
   @Override
   public void close() {
     reader.close();
+    if (header != null) {
+      header.decide();
+    }
   }
 }

@@ -70,6 +70,6 @@ public final class InputKinds {
       return CsvOptions.of(new Parameters(job.parameters())).multiline()
           || RecordLines.isHead(head);
     }
-    return kind == InputKind.READER;
+    return kind == InputKind.READER || TableInput.isJsonArray(job, head);
   }
 }

@@ -11,6 +11,10 @@ import org.slf4j.LoggerFactory;
 public final class InputWarnings {
   static final String QUOTED_ROWS = "rows whose quotes were taken for quoting";
 
+  static final String DOUBTFUL_HEADERS = "files whose first row may be no header";
+  static final String REPEATED_HEADERS = "rows that repeat the header";
+
+  private static final String INFERRED = "typed by their values: ";
   private static final String BINARY = "binary file read as text: ";
 
   /** A counter's name is short. */
@@ -28,9 +32,16 @@ public final class InputWarnings {
             : "..." + path.substring(path.length() - LONGEST_PATH));
   }
 
+  /** The counter that names the columns whose types another day's values may change. */
+  public static String inferred(String columns) {
+    return INFERRED
+        + (columns.length() <= LONGEST_PATH ? columns : columns.substring(0, LONGEST_PATH) + "...");
+  }
+
   /** Whether the counter is one of these, which have a limit of their own. */
   public static boolean isWarning(String counter) {
-    return counter.startsWith(BINARY) || counter.equals(QUOTED_ROWS);
+    return counter.startsWith(BINARY)
+        || List.of(QUOTED_ROWS, DOUBTFUL_HEADERS, REPEATED_HEADERS).contains(counter);
   }
 
   /** Adds such a counter to a job's sums, which name only the first few files. */
@@ -68,6 +79,23 @@ public final class InputWarnings {
               + CsvQuotes.HOW_TO_SWITCH_OFF
               + ", and -D csv.quote=double ends this warning");
     }
+    if (counters.containsKey(DOUBTFUL_HEADERS)) {
+      warnings.add(
+          "a first row that looks like data or a title was taken for the header; -D csv.header=false"
+              + " or -D csv.skip-lines=N mends that, and -D csv.header=true ends this warning");
+    }
+    if (counters.containsKey(REPEATED_HEADERS)) {
+      warnings.add(
+          "rows that repeat the header were read as data; -D csv.header=true ends this warning");
+    }
+    counters.keySet().stream()
+        .filter(name -> name.startsWith(INFERRED))
+        .forEach(
+            name ->
+                warnings.add(
+                    "other values may give other types to "
+                        + name.substring(INFERRED.length())
+                        + "; --type NAME=TYPE or --like TABLE keeps them the same from run to run"));
     return warnings;
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.JsonValue;
+import dev.troupe.mapreduce.task.Counters;
 
 /** One value of JSON in each line. Blank lines are no records. */
 final class JsonLinesReader implements RecordReader<Long, JsonValue> {
@@ -19,7 +20,9 @@ final class JsonLinesReader implements RecordReader<Long, JsonValue> {
     while (lines.next()) {
       // Files that were joined keep their byte-order marks (RFC 8259, §8.1 lets us ignore them).
       String line = lines.value().startsWith("\ufeff") ? lines.value().substring(1) : lines.value();
-      if (!line.isBlank() && parses(line)) {
+      if (line.isBlank()) {
+        bad.count(Counters.BLANK_LINES);
+      } else if (parses(line)) {
         return true;
       }
     }

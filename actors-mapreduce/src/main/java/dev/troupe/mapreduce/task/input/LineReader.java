@@ -110,9 +110,8 @@ final class LineReader implements Lines {
 
   /** What the user is told about a line that {@link #isMalformed}. */
   String noText() {
-    return ("this line is no text in %s; -D %s=replace reads on and replaces the bad bytes, or"
-                + " -D %s=... says what it is in, such as windows-1252")
-            .formatted(encoding.charset(), InputParameters.MALFORMED, InputParameters.ENCODING)
+    return "this line is "
+        + encoding.noText()
         + (bad.isBinary() ? "; but the file seems to be binary" : "");
   }
 

@@ -32,7 +32,12 @@ public final class TableInput {
    * double its quotes.
    */
   private static final Pattern JSON =
-      Pattern.compile("[\ufeff\\s]*+\\[?\\s*+\\{\\s*+[\"}]|[^\t|]*?\n\\{\\s*+\"[^\"]++\"\\s*+:");
+      Pattern.compile("[\ufeff\\s]*+\\{\\s*+[\"}]|[^\t|]*?\n\\{\\s*+\"[^\"]++\"\\s*+:");
+
+  /** An array, and not a header such as {@code [id],[name]}. */
+  private static final Pattern JSON_ARRAY =
+      Pattern.compile(
+          "[\ufeff\\s]*+\\[\\s*+(\\{\\s*+([\"}]|$)|[\\[\"]|(null|true|false|-?[\\d.]++)?\\s*+(,|]\\s*+(\\[|$)|$))");
 
   private static final int BUFFER = 256 << 10;
 
@@ -48,13 +53,19 @@ public final class TableInput {
     return InputKinds.of(job) == InputKind.TABLE
         && head.length > 0
         && BinaryFormat.nameOf(head).isEmpty()
-        && !isJson(job, head);
+        && !begins(JSON, job, head)
+        && !begins(JSON_ARRAY, job, head);
   }
 
-  private static boolean isJson(JobSpec job, byte[] head) {
+  /** Whether the job reads a table, and this file of it as an array of JSON. */
+  static boolean isJsonArray(JobSpec job, byte[] head) {
+    return InputKinds.of(job) == InputKind.TABLE && begins(JSON_ARRAY, job, head);
+  }
+
+  private static boolean begins(Pattern format, JobSpec job, byte[] head) {
     TextEncoding encoding = TextEncoding.of(head, new Parameters(job.parameters()));
-    return JSON.matcher(
-            new String(head, 0, Math.min(head.length, Packing.HEAD), encoding.charset()))
+    return format
+        .matcher(new String(head, 0, Math.min(head.length, Packing.HEAD), encoding.charset()))
         .lookingAt();
   }
 
@@ -113,7 +124,10 @@ public final class TableInput {
     checkMark(job, piece.split().path(), head);
     TextReaders readers =
         new TextReaders(job, new InputPiece(piece.split(), piece.head(), in), bad);
-    return isJson(job, head)
+    if (isJsonArray(job, head)) {
+      return new TextRows.Json(readers.jsonArray(head), bad);
+    }
+    return begins(JSON, job, head)
         ? new TextRows.Json(readers.jsonLines(), bad)
         : new TextRows.Csv(readers.csv(), job);
   }

@@ -110,6 +110,13 @@ record TextEncoding(
         !FormerRules.holdFor(parameters));
   }
 
+  /** Ends a sentence about bytes that cannot be decoded. */
+  String noText() {
+    return ("no text in %s; -D %s=replace reads on and replaces the bad bytes, or"
+            + " -D %s=... says what it is in, such as windows-1252")
+        .formatted(charset, InputParameters.MALFORMED, InputParameters.ENCODING);
+  }
+
   int unit() {
     return lineFeed.length;
   }

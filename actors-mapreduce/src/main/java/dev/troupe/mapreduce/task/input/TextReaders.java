@@ -7,9 +7,12 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.PairPages;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -65,6 +68,11 @@ final class TextReaders {
     return new JsonLinesReader(lines(), bad);
   }
 
+  /** The split that begins with the file has all of it. */
+  JsonArrayReader jsonArray(byte[] head) throws IOException {
+    return new JsonArrayReader(piece.in(), TextEncoding.of(head, parameters), maxRecord, bad);
+  }
+
   CsvRowReader csv() {
     CsvOptions options = CsvOptions.of(parameters);
     Split split = piece.split();
@@ -73,11 +81,18 @@ final class TextReaders {
       long length = split.start() == 0 ? split.fileLength() : 0;
       InputPiece all =
           new InputPiece(FileList.whole(split.path(), length), piece.head(), piece.in());
-      return new CsvRowReader(lines(all, bad), Optional.empty(), options, maxRecord, bad);
+      return new CsvRowReader(
+          lines(all, bad), Optional.empty(), options, components(), maxRecord, bad);
     }
     boolean hasAll = split.length() == split.fileLength();
     Optional<CsvRowReader.Layout> layout = hasAll ? Optional.empty() : layoutInHead(options);
-    return new CsvRowReader(lines(piece, bad), layout, options, maxRecord, bad);
+    return new CsvRowReader(lines(piece, bad), layout, options, components(), maxRecord, bad);
+  }
+
+  private Optional<List<String>> components() {
+    return InputKinds.of(job) == InputKind.TABLE
+        ? Optional.of(TableParameters.components(job).orElse(List.of()))
+        : Optional.empty();
   }
 
   /** The top of a divided file may reach beyond its first split, so all splits look here. */
@@ -86,8 +101,10 @@ final class TextReaders {
     Split split = new Split(piece.split().path(), 0, head.length, head.length);
     BadInput uncounted = new BadInput(split.path(), false);
     LineReader top = lines(new InputPiece(split, head, new ByteArrayInputStream(head)), uncounted);
+    BadInput counting = piece.split().start() == 0 ? bad : uncounted;
     Optional<CsvRowReader.Layout> layout =
-        new CsvRowReader(top, Optional.empty(), options, maxRecord, uncounted).readLayout();
+        new CsvRowReader(top, Optional.empty(), options, components(), maxRecord, counting)
+            .readLayout();
     if (head.length < piece.split().fileLength() && (layout.isEmpty() || top.ending().isEmpty())) {
       throw bad.failure(
           0,

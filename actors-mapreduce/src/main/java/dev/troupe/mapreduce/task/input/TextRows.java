@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.CsvRow;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.TableParameters;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The rows of CSV or JSON Lines. Their columns have names, but no declared types. */
+/** The rows of CSV or JSON. Their columns have names, but no declared types. */
 abstract class TextRows implements Rows {
   private final RecordReader<Long, ?> reader;
   private List<Column> columns = List.of();
@@ -60,31 +61,34 @@ abstract class TextRows implements Rows {
     private final List<String> components;
     private final List<String> missing;
 
+    private final boolean onlyColumns;
+    private boolean hadRow;
+    private boolean headerAlone;
+
     Csv(CsvRowReader csv, JobSpec job) {
       super(csv);
       this.csv = csv;
-      csv.keepEmptyRows();
       components = TableParameters.components(job).orElse(List.of());
       missing = TableParameters.names(job.parameters().getOrDefault("csv.null", ""));
+      onlyColumns = TableParameters.wantsOnlyColumns(job);
     }
 
     @Override
     public boolean next() {
+      boolean first = !hadRow;
+      hadRow = true;
       if (!csv.next()) {
-        return false;
+        if (first) {
+          values = new Object[csv.names().size()];
+          nameColumns();
+        }
+        headerAlone = first && onlyColumns && values.length > 0;
+        return headerAlone;
       }
       CsvRow row = csv.value();
       values = row.fields().toArray();
       if (values.length != columns().size()) {
-        List<String> names = row.names().isEmpty() ? components : row.names();
-        name(
-            IntStream.range(0, values.length)
-                .mapToObj(
-                    i ->
-                        i < names.size() && !names.get(i).isEmpty()
-                            ? names.get(i)
-                            : "column" + (i + 1))
-                .toList());
+        nameColumns();
       }
       for (int i = 0; i < values.length; i++) {
         if (missing.contains(row.get(i))) {
@@ -94,19 +98,36 @@ abstract class TextRows implements Rows {
       return true;
     }
 
+    private void nameColumns() {
+      List<String> names = csv.names().isEmpty() ? components : csv.names();
+      name(
+          IntStream.range(0, values.length)
+              .mapToObj(
+                  i ->
+                      i < names.size() && !names.get(i).isEmpty()
+                          ? names.get(i)
+                          : "column" + (i + 1))
+              .toList());
+    }
+
+    @Override
+    public Long key() {
+      return headerAlone ? Long.valueOf(HEADER_ALONE) : super.key();
+    }
+
     @Override
     public Syntax syntax() {
       return csv.separator() == ',' ? Syntax.CSV : Syntax.CSV_WITHOUT_COMMAS;
     }
   }
 
-  /** Each line has its own columns. */
+  /** Each row has its own columns. */
   static final class Json extends TextRows {
-    private final JsonLinesReader lines;
+    private final RecordReader<Long, JsonValue> lines;
     private final BadInput bad;
     private Object[] names;
 
-    Json(JsonLinesReader lines, BadInput bad) {
+    Json(RecordReader<Long, JsonValue> lines, BadInput bad) {
       super(lines);
       this.lines = lines;
       this.bad = bad;
@@ -123,7 +144,7 @@ abstract class TextRows implements Rows {
           values = fields.values().toArray();
           return true;
         }
-        bad.found(where(), "a row is one object of JSON; jq -c '.[]' makes rows of an array");
+        bad.found(where(), "a row is one object of JSON" + BadInput.HOW_TO_SKIP);
       }
       return false;
     }

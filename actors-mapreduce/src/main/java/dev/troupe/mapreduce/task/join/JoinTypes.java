@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.task.join;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.table.Column;
-import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.RecordColumns;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.ByteSink;
@@ -12,10 +11,12 @@ import dev.troupe.mapreduce.task.type.Codec;
 import dev.troupe.mapreduce.task.type.Codecs;
 import dev.troupe.mapreduce.task.type.RecordAccess;
 import dev.troupe.mapreduce.task.type.TypeArguments;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The records of a join, and the codecs of its shuffle. */
@@ -40,7 +41,8 @@ public final class JoinTypes {
         throw new InvalidJobException("a Join takes records, not " + type.getTypeName());
       }
       Column record = RecordColumns.of("row", type);
-      List<String> names = ColumnNames.of(record.children());
+      List<String> names =
+          Stream.of(record.declared().getRecordComponents()).map(RecordComponent::getName).toList();
       List<String> wanted = TableParameters.names(key);
       if (wanted.isEmpty() || !names.containsAll(wanted)) {
         throw new InvalidJobException(

@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.OutputColumns;
+import dev.troupe.mapreduce.task.table.OutputFolderColumns;
 import dev.troupe.mapreduce.task.table.RowWriter;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.FilterOutputStream;
@@ -56,11 +57,17 @@ public final class TableWriter implements PairWriter<Object, Object> {
   private RowWriter open(Target target, List<Column> inFile) throws IOException {
     OutputKind kind = TableParameters.output(job).orElseThrow();
     if (kind == OutputKind.PARQUET) {
-      return BinaryFormat.named(BinaryFormat.PARQUET)
-          .writer(job, inFile, new Counted(target.open()));
+      OutputFolderColumns ofFolder = new OutputFolderColumns(job, inFile);
+      return ofFolder.isEmpty()
+          ? parquet(target, inFile)
+          : new OutputFolderWriter(ofFolder, inFile, target, this::parquet);
     }
     return new TextRowWriter(
         kind, ColumnNames.of(inFile), new Counted(OutputPacking.of(job).around(target.open())));
+  }
+
+  private RowWriter parquet(Target target, List<Column> inFile) throws IOException {
+    return BinaryFormat.named(BinaryFormat.PARQUET).writer(job, inFile, new Counted(target.open()));
   }
 
   @Override

@@ -36,7 +36,7 @@ final class AnyRowReader extends RowReader {
     }
     folders.forEach(
         (name, value) -> {
-          if (!names.contains(name)) {
+          if (names.stream().noneMatch(name::equalsIgnoreCase)) {
             columns.add(Column.of(name, Column.Kind.UNKNOWN));
             sources.add(ofFolders);
             values.add(value);

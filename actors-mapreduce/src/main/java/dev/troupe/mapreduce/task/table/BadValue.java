@@ -31,6 +31,10 @@ public final class BadValue extends IllegalArgumentException {
     return new BadValue(column.isEmpty() ? outer : outer + "." + column, problem);
   }
 
+  BadValue followedBy(String advice) {
+    return new BadValue(column, problem + advice);
+  }
+
   static String shortened(String text, int most) {
     String shown =
         text.length() > most ? text.substring(0, text.offsetByCodePoints(most, -1)) + "..." : text;

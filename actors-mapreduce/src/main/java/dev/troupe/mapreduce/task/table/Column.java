@@ -32,6 +32,9 @@ public record Column(
   /** The most digits that Spark and DuckDB read in a decimal. */
   static final int MOST_DIGITS = 38;
 
+  /** Of a decimal whose digits nobody has named, as in Spark. */
+  static final int USUAL_SCALE = 18;
+
   /** The types, each with the class of its plain values. Numbers stand from narrow to wide. */
   @InternalApi
   public enum Kind {
@@ -90,6 +93,13 @@ public record Column(
 
   public Column with(String otherName, boolean isOptional) {
     return new Column(otherName, kind, isOptional, children, precision, scale, declared);
+  }
+
+  /** Whether this decimal has room for the number without rounding. */
+  boolean holds(BigDecimal number) {
+    return number.signum() == 0
+        || ((long) number.precision() - number.scale() <= precision - scale
+            && (number.scale() <= scale || number.stripTrailingZeros().scale() <= scale));
   }
 
   public Column child(int index) {

@@ -2,6 +2,8 @@ package dev.troupe.mapreduce.task.table;
 
 import java.text.Normalizer;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -28,6 +30,11 @@ public final class ColumnNames {
     return letters.toString();
   }
 
+  public static boolean haveOneInCommon(List<String> some, List<String> others) {
+    Set<String> folded = some.stream().map(ColumnNames::folded).collect(Collectors.toSet());
+    return others.stream().map(ColumnNames::folded).anyMatch(folded::contains);
+  }
+
   /** The name's index, or -1. Throws a {@link BadValue} if several match. */
   public static int find(List<String> names, String wanted) {
     boolean exact = names.contains(wanted);
@@ -45,7 +52,7 @@ public final class ColumnNames {
 
   static BadValue missing(String wanted, List<String> names) {
     return new BadValue(
-            "there is no such column among %s; make it an Optional if it may be missing"
+            "there is no such column among %s; name it with @ColumnName, or make it an Optional if it may be missing"
                 .formatted(BadValue.shortened(names.toString(), 400)))
         .in(wanted);
   }

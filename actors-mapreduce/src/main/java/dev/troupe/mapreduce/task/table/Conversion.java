@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.table;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.type.RecordAccess;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -12,12 +13,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Converts a file's plain values to the types of given columns.
- *
- * @param toRecords whether it makes the user's records, enums and Optionals, or plain values again
- */
-record Conversion(Scalars scalars, boolean toRecords) {
+/** Converts a file's plain values to the types of given columns. */
+record Conversion(Scalars scalars, Aim aim) {
+
+  /** What the values become. */
+  enum Aim {
+    /** The user's records, enums and Optionals. */
+    RECORDS,
+    /** Plain values of a type that the user has named. */
+    CHOSEN,
+    /** Plain values of a type that Troupe has found, which must keep all that they say. */
+    FOUND
+  }
 
   /** Throws a {@link BadValue} that names the column. */
   Object field(Object value, Column column) {
@@ -31,7 +38,7 @@ record Conversion(Scalars scalars, boolean toRecords) {
   private Object convert(Object value, Column column) {
     Object converted = isMissing(value, column) ? null : present(value, column);
     if (column.optional()) {
-      return toRecords ? Optional.ofNullable(converted) : converted;
+      return aim == Aim.RECORDS ? Optional.ofNullable(converted) : converted;
     }
     if (converted == null) {
       throw new BadValue("the value is missing; make it an Optional if it may be");
@@ -59,22 +66,36 @@ record Conversion(Scalars scalars, boolean toRecords) {
       case LIST, MAP, RECORD ->
           value instanceof String json ? parsed(json, column) : nested(value, column);
       default ->
-          column.declared() == null
-              ? scalar(value, column.kind())
-              : constant(value, column.declared());
+          column.declared() == null ? scalar(value, column) : constant(value, column.declared());
     };
   }
 
-  /** A double may round only where the user has chosen that type. */
-  private Object scalar(Object value, Kind kind) {
-    Object converted = scalars.convert(value, kind);
-    if (!toRecords && converted instanceof Double rounded && !scalars.keepsDigits(rounded, value)) {
-      throw BadValue.of(
-          value,
-          "would lose digits in the double that the column's other values need;"
-              + " a job of your own can choose the type");
+  /** A double may round, and a code become a number, only where the user has chosen that type. */
+  private Object scalar(Object value, Column column) {
+    Object converted = scalars.convert(value, column.kind());
+    if (aim == Aim.FOUND && converted instanceof Number number && !number.equals(value)) {
+      if (value instanceof String text && TypeInference.isCode(text, scalars)) {
+        throw BadValue.of(value, "would not stay as it is in a " + column.typeName());
+      } else if ((number instanceof Double || number instanceof Float)
+          && !scalars.keepsDigits(number, value)) {
+        throw BadValue.of(value, "would lose digits in a " + column.typeName());
+      }
     }
-    return converted;
+    return aim != Aim.RECORDS && converted instanceof BigDecimal number
+        ? decimal(number, column)
+        : converted;
+  }
+
+  /** In text, a fraction shows readers that it is one, but needs no eighteen zeros for that. */
+  private static BigDecimal decimal(BigDecimal number, Column column) {
+    if (!column.holds(number)) {
+      throw BadValue.of(
+          number, "does not fit decimal(%s,%s)".formatted(column.precision(), column.scale()));
+    } else if (column.scale() != Column.USUAL_SCALE) {
+      return number.setScale(column.scale());
+    }
+    BigDecimal shortest = number.scale() < column.scale() ? number : number.stripTrailingZeros();
+    return shortest.scale() < 1 ? shortest.setScale(1) : shortest;
   }
 
   private Object parsed(String json, Column column) {
@@ -84,7 +105,7 @@ record Conversion(Scalars scalars, boolean toRecords) {
     } catch (IllegalArgumentException e) {
       throw BadValue.of(json, "is no " + column.typeName() + " in JSON");
     }
-    return new Conversion(new Scalars(scalars, Rows.Syntax.JSON), toRecords).nested(value, column);
+    return new Conversion(new Scalars(scalars, Rows.Syntax.JSON), aim).nested(value, column);
   }
 
   private Object nested(Object value, Column column) {
@@ -99,7 +120,7 @@ record Conversion(Scalars scalars, boolean toRecords) {
       }
       return Collections.unmodifiableMap(map);
     } else if (column.kind() == Kind.RECORD && value instanceof Map<?, ?> fields) {
-      return toRecords ? record(fields, column) : plainRecord(fields, column);
+      return aim == Aim.RECORDS ? record(fields, column) : plainRecord(fields, column);
     }
     throw BadValue.of(value, "does not fit the type " + column.typeName());
   }
@@ -109,6 +130,9 @@ record Conversion(Scalars scalars, boolean toRecords) {
     column
         .children()
         .forEach(child -> record.put(child.name(), field(fields.get(child.name()), child)));
+    if (!record.keySet().containsAll(fields.keySet())) {
+      throw BadValue.of(fields, "has fields that " + column.typeName() + " lacks");
+    }
     return record;
   }
 

@@ -9,36 +9,62 @@ import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.table.FileColumns.Source;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes a table in another format. A first job finds the columns of all files, so that every file
- * of the result has the same ones.
+ * of the result has the same ones. Journals hold the names of the nested classes.
  */
 @InternalApi
 public final class Convert implements Chain {
+
+  /** With a column's name: the type that the user has chosen for it. */
+  public static final String TYPE = "output.type.";
+
+  /** A table whose columns the output gets. Empty also leaves out the {@link OtherDays}. */
+  public static final String LIKE = "output.types-like";
+
+  /** The chain's own output, which its last job does not know otherwise. */
+  static final String OUTPUT_FOLDER = "job.convert.output";
+
+  /** The file whose types the output gets. */
+  private static final String MODEL = "job.convert.model";
+
+  /** Set if the output stores its types. */
+  private static final String STORES_TYPES = "job.convert.stores-types";
+
   private static final String COLUMNS = "table-columns";
+  private static final String MODEL_COLUMNS = "model-columns";
 
   @Override
   public Steps.Step run(Steps steps) throws InterruptedException {
-    if (TableParameters.output(steps.parameters()).isEmpty()) {
-      throw new IllegalArgumentException("a table becomes parquet, csv or json-lines");
-    }
-    Steps.Step columns =
-        steps.run(
-            new FindColumns(),
-            steps.inputs(),
+    OutputKind kind =
+        TableParameters.output(steps.parameters())
+            .orElseThrow(
+                () -> new IllegalArgumentException("a table becomes parquet, csv or json-lines"));
+    var unused = new ChosenTypes(steps.parameters());
+    ChainRun chain = (ChainRun) steps;
+    Map<String, String> finding =
+        new HashMap<>(
             Map.of(
                 TableParameters.OUTPUT,
                 "text",
@@ -48,68 +74,165 @@ public final class Convert implements Chain {
                 "none",
                 "job.reducers",
                 "1"));
-    return steps.run(
-        new Copy(),
-        steps.inputs(),
-        Map.of(SideFiles.PREFIX + COLUMNS, columns.folder() + "/" + LocalRunner.partName(0)));
+    Map<String, String> copying = new HashMap<>(Map.of(OUTPUT_FOLDER, chain.backend().output()));
+    Optional<String> model = model(chain, kind);
+    if (model.isPresent()) {
+      Steps.Step types = steps.run(new DeclaredColumns(), List.of(model.get()), finding);
+      finding.put(SideFiles.PREFIX + MODEL_COLUMNS, result(types));
+      copying.put(MODEL, model.get());
+    }
+    if (kind == OutputKind.PARQUET) {
+      finding.put(STORES_TYPES, "true");
+    }
+    Steps.Step columns = steps.run(new FindColumns(), steps.inputs(), finding);
+    copying.put(SideFiles.PREFIX + COLUMNS, result(columns));
+    return steps.run(new Copy(), steps.inputs(), copying);
+  }
+
+  /** One file stands for its table, so that a year of days costs no more than the first. */
+  private static Optional<String> model(ChainRun chain, OutputKind kind) {
+    String like = chain.parameters().asMap().get(LIKE);
+    if (like == null) {
+      return kind == OutputKind.PARQUET
+          ? OtherDays.lastFile(chain.backend().output(), chain.backend())
+          : Optional.empty();
+    } else if (like.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> files = chain.backend().files(like);
+    if (files.isEmpty()) {
+      throw new InvalidJobException(like + " has no file whose types could be taken");
+    }
+    return Optional.of(files.get(files.size() - 1));
+  }
+
+  private static String result(Steps.Step step) {
+    return step.folder() + "/" + LocalRunner.partName(0);
+  }
+
+  private static JobBuilder findColumns(JobBuilder job) {
+    return job.input(InputKind.TABLE).mapper(FindColumns.class);
   }
 
   /** The columns that the first job has found. */
   static List<Column> columns(Parameters parameters) {
+    return row(parameters, COLUMNS).children();
+  }
+
+  private static Column row(Parameters parameters, String sideFile) {
     try {
-      return Column.parse(JsonValue.parse(Files.readString(SideFiles.find(parameters, COLUMNS))))
-          .children();
+      return Column.parse(JsonValue.parse(Files.readString(SideFiles.find(parameters, sideFile))));
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
   }
 
+  private static boolean hasModel(Parameters parameters) {
+    return parameters.asMap().containsKey(SideFiles.PREFIX + MODEL_COLUMNS);
+  }
+
   /** Emits each file's columns. */
   static final class FindColumns implements Job, Mapper<Long, AnyRow, Nothing, String> {
     private Column found = TypeInference.NO_COLUMNS;
+    private Source source = Source.HEADER;
 
     @Override
     public void define(JobBuilder job) {
-      job.name("columns")
-          .input(InputKind.TABLE)
-          .mapper(FindColumns.class)
-          .reducer(MergeColumns.class);
+      boolean chooses = hasModel(job.parameters()) || !new ChosenTypes(job.parameters()).isEmpty();
+      findColumns(job).name("columns").reducer(chooses ? ChooseColumns.class : MergeColumns.class);
     }
 
     @Override
     public void map(Long position, AnyRow row, Context<Nothing, String> context) {
       found = TypeInference.merge(found, row.type());
+      if (position != Rows.HEADER_ALONE && !row.sources().isEmpty()) {
+        source =
+            switch (row.sources().get(0).syntax) {
+              case BINARY -> Source.DECLARED;
+              case JSON -> Source.JSON;
+              case CSV, CSV_WITHOUT_COMMAS -> Source.CSV;
+            };
+      }
     }
 
     @Override
     public void end(Context<Nothing, String> context) {
-      context.emit(Nothing.NOTHING, PlainText.json(found.toPlain()));
+      context.emit(Nothing.NOTHING, new FileColumns(found, context.file(), source).toJson());
+    }
+  }
+
+  /** Writes the columns that one file declares. */
+  static final class DeclaredColumns implements Job, Reducer<Nothing, String, String, Nothing> {
+    @Override
+    public void define(JobBuilder job) {
+      findColumns(job).name("types").reducer(DeclaredColumns.class);
+    }
+
+    @Override
+    public void reduce(Nothing key, Iterable<String> splits, Context<String, Nothing> context) {
+      FileColumns file = FileColumns.parse(splits.iterator().next());
+      if (file.source() != Source.DECLARED) {
+        throw new InvalidJobException(
+            file.path() + " has no types to take; only Parquet and Avro store them");
+      }
+      context.emit(
+          PlainText.json(Column.of("row", Kind.RECORD, file.own()).toPlain()), Nothing.NOTHING);
     }
   }
 
   /** Writes the columns of all files as one line. */
-  static final class MergeColumns implements Reducer<Nothing, String, String, Nothing> {
-    private Column found = TypeInference.NO_COLUMNS;
+  static class MergeColumns implements Reducer<Nothing, String, String, Nothing> {
+    private TableColumns found;
+
+    @Override
+    public void begin(Context<String, Nothing> context) {
+      found = new TableColumns(!context.parameters().asMap().containsKey("csv.header"));
+    }
 
     @Override
     public void reduce(Nothing key, Iterable<String> files, Context<String, Nothing> context) {
-      files.forEach(
-          json -> found = TypeInference.merge(found, Column.parse(JsonValue.parse(json))));
+      files.forEach(json -> found.add(FileColumns.parse(json)));
     }
 
     @Override
     public void end(Context<String, Nothing> context) {
-      if (found.children().isEmpty()) {
-        throw new InvalidJobException("the input has no rows, so its columns have no types");
+      Parameters parameters = context.parameters();
+      Column model =
+          hasModel(parameters) ? row(parameters, MODEL_COLUMNS) : TypeInference.NO_COLUMNS;
+      ChosenTypes chosen = new ChosenTypes(parameters);
+      Column row = ChosenTypes.like(found.row(), model, parameters.asMap().containsKey(LIKE));
+      if (row.children().isEmpty()) {
+        throw new InvalidJobException("the input has no header and no row, so it has no columns");
       }
-      context.emit(PlainText.json(TypeInference.settled(found).toPlain()), Nothing.NOTHING);
+      List<String> modelled = ColumnNames.of(model.children());
+      String unsettled =
+          row.children().stream()
+              .filter(column -> found.isInferred(column.name()) && mayChange(column))
+              .filter(column -> !modelled.contains(column.name()) && !chosen.covers(column.name()))
+              .map(column -> column.name() + " (" + column.typeName() + ")")
+              .collect(Collectors.joining(", "));
+      if (!unsettled.isEmpty() && parameters.asMap().containsKey(STORES_TYPES)) {
+        context.count(InputWarnings.inferred(unsettled), 1);
+      }
+      context.emit(
+          PlainText.json(TypeInference.settled(chosen.applyTo(row)).toPlain()), Nothing.NOTHING);
+    }
+
+    /** Whole numbers may get fractions on another day, and a column without values any type. */
+    private static boolean mayChange(Column column) {
+      return EnumSet.of(Kind.LONG, Kind.DOUBLE, Kind.UNKNOWN).contains(column.kind())
+          || column.children().stream().anyMatch(MergeColumns::mayChange);
     }
   }
+
+  /** A worker of 60466c04 would ignore the chosen types, but fails for lack of this class. */
+  static final class ChooseColumns extends MergeColumns {}
 
   /** Emits each row's plain values, in the order and the types of the columns that were found. */
   static final class Copy implements Job, Mapper<Long, AnyRow, Object[], Nothing> {
     private final Map<String, Integer> places = new HashMap<>();
     private List<Column> columns;
+    private List<Conversion.Aim> aims;
 
     @Override
     public void define(JobBuilder job) {
@@ -120,6 +243,11 @@ public final class Convert implements Chain {
     public void begin(Context<Object[], Nothing> context) {
       columns = columns(context.parameters());
       columns.forEach(column -> places.put(column.name(), places.size()));
+      ChosenTypes chosen = new ChosenTypes(context.parameters());
+      aims =
+          columns.stream()
+              .map(one -> chosen.covers(one.name()) ? Conversion.Aim.CHOSEN : Conversion.Aim.FOUND)
+              .toList();
     }
 
     @Override
@@ -130,10 +258,24 @@ public final class Convert implements Chain {
         if (place == null) {
           throw new InvalidJobException(context.file() + " has changed while it was converted");
         }
-        values[place] =
-            new Conversion(row.sources().get(i), false).field(row.values()[i], columns.get(place));
+        try {
+          values[place] =
+              new Conversion(row.sources().get(i), aims.get(place))
+                  .field(row.values()[i], columns.get(place));
+        } catch (BadValue e) {
+          throw e.followedBy(advice(context.parameters(), aims.get(place)));
+        }
       }
       context.emit(values, Nothing.NOTHING);
+    }
+
+    private static String advice(Parameters parameters, Conversion.Aim aim) {
+      String model = parameters.get(MODEL, "");
+      return model.isEmpty() || aim == Conversion.Aim.CHOSEN
+          ? "; --type NAME=TYPE names another type"
+          : ("; the types are those of %s, and the files of one table must agree. --type NAME=TYPE"
+                  + " names another type; convert the table's other files to it too")
+              .formatted(model);
     }
   }
 }

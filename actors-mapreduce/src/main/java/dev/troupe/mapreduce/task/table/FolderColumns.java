@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.math.BigDecimal;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,16 @@ public final class FolderColumns {
       }
     }
     return values;
+  }
+
+  /** The same for those last names of a folder's path that all have a value. */
+  static Map<String, String> atEndOf(String folder) {
+    String[] names = folder.split("/", -1);
+    int first = names.length;
+    while (first > 0 && names[first - 1].indexOf('=') > 0) {
+      first--;
+    }
+    return of(String.join("/", List.of(names).subList(first, names.length)) + "/");
   }
 
   /** The folder for a plain value. */

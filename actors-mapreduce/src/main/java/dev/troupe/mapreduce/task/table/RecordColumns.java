@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.table;
 
+import dev.troupe.mapreduce.api.ColumnName;
 import dev.troupe.mapreduce.api.CsvRow;
 import dev.troupe.mapreduce.api.Decimal;
 import dev.troupe.mapreduce.api.InvalidJobException;
@@ -22,7 +23,6 @@ import org.apache.pekko.annotation.InternalApi;
 /** Derives columns from a user's types. */
 @InternalApi
 public final class RecordColumns {
-  private static final int DEFAULT_SCALE = 18;
 
   private final Set<Class<?>> within = new HashSet<>();
 
@@ -81,18 +81,29 @@ public final class RecordColumns {
     for (RecordComponent field : record.getRecordComponents()) {
       fields.add(
           column(
-              field.getName(),
+              columnName(field),
               field.getGenericType(),
               field.getAnnotation(Decimal.class),
               variables));
     }
     within.remove(record);
+    List<String> names = ColumnNames.of(fields);
+    if (Set.copyOf(names).size() < names.size() || names.stream().anyMatch(String::isBlank)) {
+      throw new InvalidJobException(
+          "each component of %s needs a column name of its own, but they have %s"
+              .formatted(record.getName(), names));
+    }
     return fields;
+  }
+
+  private static String columnName(RecordComponent field) {
+    ColumnName own = field.getAnnotation(ColumnName.class);
+    return own == null ? field.getName() : own.value();
   }
 
   private static Column decimal(String name, Decimal digits) {
     if (digits == null) {
-      return Column.decimal(name, Column.MOST_DIGITS, DEFAULT_SCALE);
+      return Column.decimal(name, Column.MOST_DIGITS, Column.USUAL_SCALE);
     }
     if (digits.scale() < 0
         || digits.precision() < Math.max(1, digits.scale())

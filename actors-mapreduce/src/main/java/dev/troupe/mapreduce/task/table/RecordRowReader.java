@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class RecordRowReader extends RowReader {
   private final List<Column> fields;
   private final RecordAccess access;
-  private final Conversion ofFolders = new Conversion(ofFolders(), true);
+  private final Conversion ofFolders = new Conversion(ofFolders(), Conversion.Aim.RECORDS);
   private final Object[] constants;
 
   /** For each component its column in the file; -1 if it is the same in all rows. */
@@ -43,7 +43,7 @@ final class RecordRowReader extends RowReader {
 
   @Override
   void bind(List<Column> columns, Scalars ofFile) {
-    conversion = new Conversion(ofFile, true);
+    conversion = new Conversion(ofFile, Conversion.Aim.RECORDS);
     List<String> names = ColumnNames.of(columns);
     for (int i = 0; i < sources.length; i++) {
       sources[i] = ColumnNames.find(names, fields.get(i).name());

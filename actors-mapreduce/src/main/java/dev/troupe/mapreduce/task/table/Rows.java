@@ -14,6 +14,9 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public interface Rows extends RecordReader<Long, Object[]> {
 
+  /** The key of the empty row by which a file without rows shows its columns, if a job asks. */
+  long HEADER_ALONE = Long.MIN_VALUE;
+
   /** How a file spells its values. */
   @InternalApi
   enum Syntax {

@@ -68,13 +68,16 @@ final class Scalars {
     return converted;
   }
 
-  /** Whether the value is this double, printed with any number of digits. */
-  boolean keepsDigits(double rounded, Object value) {
+  /** Whether the value is this double or float, printed with any number of digits. */
+  boolean keepsDigits(Number rounded, Object value) {
     Object number = value instanceof String text ? numbers.parse(trimmed(text), false) : value;
+    if (number instanceof Double wide && Double.isFinite(wide)) {
+      return wide == rounded.doubleValue() || decimal(wide).compareTo(decimal(rounded)) == 0;
+    }
     if (!(number instanceof BigDecimal exact) || exact.compareTo(decimal(rounded)) == 0) {
       return true;
     }
-    return new BigDecimal(rounded).subtract(exact).abs().compareTo(exact.ulp()) < 0;
+    return new BigDecimal(rounded.doubleValue()).subtract(exact).abs().compareTo(exact.ulp()) < 0;
   }
 
   static String trimmed(String text) {

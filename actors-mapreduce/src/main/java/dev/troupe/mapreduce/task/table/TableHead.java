@@ -53,6 +53,6 @@ public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
         rows.add(row.toMap());
       }
     }
-    return new TableHead(type.children(), rows);
+    return new TableHead(rows.isEmpty() ? source.columns() : type.children(), rows);
   }
 }

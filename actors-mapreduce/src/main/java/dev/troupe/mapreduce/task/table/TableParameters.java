@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task.table;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
@@ -9,10 +11,12 @@ import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.lang.reflect.Type;
+import java.net.URLDecoder;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -85,7 +89,14 @@ public final class TableParameters {
   /** The components of the mapper's record; empty if it takes whole rows. */
   public static Optional<List<String>> components(JobSpec job) {
     return Optional.ofNullable(job.parameters().get(COLUMNS + job.mapper()))
-        .map(TableParameters::names);
+        .map(list -> names(list).stream().map(name -> URLDecoder.decode(name, UTF_8)).toList());
+  }
+
+  /** The value of {@link #COLUMNS}. A name of Java's own stays as older workers read it. */
+  public static String componentList(List<String> names) {
+    return names.stream()
+        .map(name -> name.replace("%", "%25").replace(",", "%2C").replace("+", "%2B"))
+        .collect(Collectors.joining(","));
   }
 
   /** Whether the job needs only the columns of a file that declares them, and no row. */

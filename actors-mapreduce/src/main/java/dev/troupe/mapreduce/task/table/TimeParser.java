@@ -70,6 +70,15 @@ final class TimeParser {
 
   /** The plain value of whichever type the text has; null if it is no date or time. */
   Object tryParse(String text) {
+    return tryParse(text, formats);
+  }
+
+  /** The same, by the formats alone that the job has named. */
+  Object tryOwnFormats(String text) {
+    return tryParse(text, formats.subList(0, formats.size() - USUAL.size()));
+  }
+
+  private static Object tryParse(String text, List<DateTimeFormatter> formats) {
     for (DateTimeFormatter format : formats) {
       ParsePosition position = new ParsePosition(0);
       // Unlike the formatter itself, this throws no exception, which would be slow.

@@ -8,10 +8,11 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Finds the narrowest type that holds all values of a column. In any doubt that is a string. */
+/** Finds a type that holds all values of a column. In any doubt that is a string. */
 final class TypeInference {
   static final Column NO_COLUMNS = Column.of("row", Kind.RECORD);
 
@@ -20,6 +21,10 @@ final class TypeInference {
 
   /** Postal codes, phone numbers and article numbers such as 12E3 only look like numbers. */
   private static final Pattern CODE = Pattern.compile("(\\+|-?0\\d|\\d+[eE]\\d).*");
+
+  /** As Python, polars and Java print them. */
+  private static final Set<String> NOT_FINITE =
+      Set.of("NaN", "nan", "inf", "-inf", "Infinity", "-Infinity");
 
   private TypeInference() {}
 
@@ -48,15 +53,20 @@ final class TypeInference {
   }
 
   private static Column ofText(String name, String text, Scalars source) {
+    if (!source.syntax.isCsv()) {
+      // JSON has said that it is a string, unless the job names a format of times.
+      Object time = source.times.tryOwnFormats(text);
+      return time == null ? Column.of(name, Kind.STRING) : of(name, time, source);
+    }
     Object time = source.times.tryParse(text);
     if (time != null) {
       return of(name, time, source);
-    } else if (!source.syntax.isCsv()) {
-      return Column.of(name, Kind.STRING);
     } else if (text.isEmpty()) {
       return Column.of(name, Kind.UNKNOWN);
     } else if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
       return Column.of(name, Kind.BOOLEAN);
+    } else if (NOT_FINITE.contains(text)) {
+      return Column.of(name, Kind.DOUBLE);
     }
     String number = source.numbers.normalized(Scalars.trimmed(text), false);
     return number == null || CODE.matcher(number).matches()
@@ -64,15 +74,25 @@ final class TypeInference {
         : ofNumber(name, new BigDecimal(number));
   }
 
+  /** Whether a number would lose something of this text, such as a leading zero. */
+  static boolean isCode(String text, Scalars source) {
+    String number = Scalars.trimmed(text);
+    return CODE.matcher(number).matches() && source.numbers.normalized(number, false) != null;
+  }
+
+  /** All fractions get one type if they can, because readers round a table to its first file's. */
   private static Column ofNumber(String name, BigDecimal number) {
-    if (number.precision() > Column.MOST_DIGITS) {
-      return Column.of(name, Kind.STRING);
-    } else if (number.scale() < 0 || number.scale() > Column.MOST_DIGITS) {
-      return Column.of(name, Kind.DOUBLE);
-    } else if (number.scale() == 0 && number.unscaledValue().bitLength() < Long.SIZE) {
+    Column usual = Column.decimal(name, Column.MOST_DIGITS, Column.USUAL_SCALE);
+    if (number.scale() == 0 && number.unscaledValue().bitLength() < Long.SIZE) {
       return Column.of(name, Kind.LONG);
+    } else if (usual.holds(number)) {
+      return usual;
+    } else if (number.precision() > Column.MOST_DIGITS) {
+      return Column.of(name, Kind.STRING);
     }
-    return Column.decimal(name, Math.max(number.precision(), number.scale()), number.scale());
+    return number.scale() == 0
+        ? Column.decimal(name, Column.MOST_DIGITS, 0)
+        : Column.of(name, Kind.DOUBLE);
   }
 
   static Column merge(Column one, Column other) {

@@ -1,0 +1,48 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The columns of one file, as they travel between the tasks of {@link Convert}.
+ *
+ * @param row a record of the file's columns, and of its folders'
+ */
+record FileColumns(Column row, String path, Source source) {
+
+  /** Where the types come from. */
+  enum Source {
+    DECLARED,
+    JSON,
+    CSV,
+    /** CSV without a row. */
+    HEADER
+  }
+
+  private static final int PATH_AT = 5;
+
+  /** The row comes first, so that a worker of 60466c04 reads it as a {@link Column}. */
+  String toJson() {
+    List<Object> plain = new ArrayList<>(row.toPlain());
+    plain.addAll(List.of(path, source.name()));
+    return PlainText.json(plain);
+  }
+
+  static FileColumns parse(String text) {
+    JsonValue json = JsonValue.parse(text);
+    return json.get(PATH_AT).isNull()
+        ? new FileColumns(Column.parse(json), "", Source.DECLARED)
+        : new FileColumns(
+            Column.parse(json),
+            json.get(PATH_AT).asString(),
+            Source.valueOf(json.get(PATH_AT + 1).asString()));
+  }
+
+  /** Those that do not stand in the names of its folders. */
+  List<Column> own() {
+    Set<String> ofFolders = FolderColumns.of(path).keySet();
+    return row.children().stream().filter(column -> !ofFolders.contains(column.name())).toList();
+  }
+}
