@@ -80,7 +80,7 @@
     <rocksdb.version>11.8.1</rocksdb.version>        <!-- the journal's tables behind its write-ahead log -->
     <netty.version>4.2.20.Final</netty.version>      <!-- sockets of the client protocols -->
     <scala.version>2.13.18</scala.version>           <!-- Pekko's own language; pinned so that one is on the path -->
-    <jnr-ffi.version>2.2.17</jnr-ffi.version>        <!-- calls libfuse for a mount; Pekko brings it too -->
+    <jnr-ffi.version>2.2.17</jnr-ffi.version>        <!-- calls libfuse and statvfs; Pekko brings it too -->
     <typesafe-config.version>1.4.10</typesafe-config.version> <!-- settings; pinned likewise -->
     <jackson.version>2.22.4</jackson.version>        <!-- JSON of status and tools; JSON Lines as a job's input -->
     <fastcsv.version>4.4.0</fastcsv.version>         <!-- CSV as a job's input -->

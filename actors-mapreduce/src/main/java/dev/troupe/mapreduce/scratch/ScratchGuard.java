@@ -29,6 +29,9 @@ public final class ScratchGuard implements RoomWatch {
   /** The latest logs may explain what has filled the disk. */
   private static final long LOGS_KEPT = 1 << 20;
 
+  /** The same while inodes are short: 32 short logs. */
+  private static final long FEW_LOGS_KEPT = 128 << 10;
+
   private final ScratchFiles files;
   private final Consumer<News> listener;
   private final Thread thread;
@@ -107,7 +110,7 @@ public final class ScratchGuard implements RoomWatch {
       return Duration.ZERO;
     }
     long largest = shortage.now().values().stream().reduce(shortage.deleting(), Math::max);
-    if (files.logBytes() > Math.max(largest, LOGS_KEPT)) {
+    if (files.logBytes() > Math.max(largest, room.lacksInodes() ? FEW_LOGS_KEPT : LOGS_KEPT)) {
       files.logs().ifPresent(TaskLogFolder::deleteOlderHalf);
     }
     if (shortage.now().isEmpty()) {

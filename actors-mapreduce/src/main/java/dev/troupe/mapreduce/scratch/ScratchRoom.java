@@ -14,6 +14,11 @@ public interface ScratchRoom {
     return measure();
   }
 
+  /** Whether the last measurement found too few inodes. */
+  default boolean lacksInodes() {
+    return false;
+  }
+
   /** Names the limit, for people. */
   String limit();
 }

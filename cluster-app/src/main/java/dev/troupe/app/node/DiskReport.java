@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
+import dev.troupe.journal.budget.Inodes;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.HashMap;
@@ -25,6 +26,8 @@ record DiskReport(DiskBudget budget) {
               .put("folder", disk.folder().toString())
               .put("totalBytes", disk.totalBytes())
               .put("freeBytes", disk.freeBytes())
+              .put("totalInodes", disk.inodes().map(Inodes::total).orElse(null))
+              .put("freeInodes", disk.inodes().map(Inodes::free).orElse(null))
               .putArray("systems");
       Map<String, ObjectNode> byName = new HashMap<>();
       for (DiskAccount account : disk.accounts()) {
@@ -79,10 +82,24 @@ record DiskReport(DiskBudget budget) {
       gauge(
           registry,
           system,
+          "room.inodes",
+          "Files that it may still make; NaN if the disk counts no inodes",
+          () -> roomInInodes(system));
+      gauge(
+          registry,
+          system,
           "short",
           "1 while it has no room to grow",
           () -> shortage(system).isPresent() ? 1 : 0);
     }
+  }
+
+  private double roomInInodes(String system) {
+    return accounts(system).stream()
+        .flatMapToLong(account -> account.roomInInodes().stream())
+        .mapToDouble(room -> (double) Math.max(0, room))
+        .max()
+        .orElse(Double.NaN);
   }
 
   private static void gauge(

@@ -61,11 +61,16 @@ public final class StatusTable {
             Sizes.of(disk.path("freeBytes").asLong())
                 + " of "
                 + Sizes.of(disk.path("totalBytes").asLong());
-        rows.add(List.of(node.place().name(), disk.path("folder").asText(), free, users(disk)));
+        String inodes =
+            disk.hasNonNull("totalInodes")
+                ? disk.path("freeInodes").asLong() + " of " + disk.path("totalInodes").asLong()
+                : "-";
+        rows.add(
+            List.of(node.place().name(), disk.path("folder").asText(), free, inodes, users(disk)));
       }
     }
     if (!rows.isEmpty()) {
-      rows.add(0, List.of("NODE", "DISK OF", "FREE", "USED BY"));
+      rows.add(0, List.of("NODE", "DISK OF", "FREE", "FREE INODES", "USED BY"));
     }
     return rows;
   }

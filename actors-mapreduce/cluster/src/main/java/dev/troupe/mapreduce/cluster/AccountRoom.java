@@ -5,14 +5,28 @@ import dev.troupe.mapreduce.scratch.ScratchRoom;
 
 /** The room that the node's disk budget leaves to jobs. */
 record AccountRoom(DiskAccount account) implements ScratchRoom {
+
+  /** What an inode counts for, so that the guard looks more often as they run out. */
+  private static final long INODE_BYTES = 64 << 10;
+
   @Override
   public long measure() {
-    return account.measure();
+    return withinInodes(account.measure());
   }
 
   @Override
   public long recount() {
-    return account.recount();
+    return withinInodes(account.recount());
+  }
+
+  @Override
+  public boolean lacksInodes() {
+    return account.lacksInodes();
+  }
+
+  private long withinInodes(long bytes) {
+    long inodes = account.roomInInodes().orElse(Long.MAX_VALUE);
+    return inodes < bytes / INODE_BYTES ? Math.min(bytes, inodes * INODE_BYTES) : bytes;
   }
 
   @Override

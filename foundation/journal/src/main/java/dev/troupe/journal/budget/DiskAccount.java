@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -22,6 +23,7 @@ public final class DiskAccount {
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile Usage usage;
   private volatile long least = 1;
+  private volatile int leastFiles = 1;
   private volatile long reusable;
   private volatile Supplier<Optional<String>> others = Optional::empty;
 
@@ -43,9 +45,33 @@ public final class DiskAccount {
     return usage.bytes();
   }
 
-  /** The bytes by which it may grow, as last measured; negative if it has too many. */
+  /** The bytes by which it may grow, as last measured; negative if it lacks bytes or inodes. */
   public long room() {
+    return lacksInodes() ? Math.min(-1, roomInBytes()) : roomInBytes();
+  }
+
+  /** The same for the files that it has already, which need no inode. */
+  public long roomInBytes() {
     return Math.min(belowCap(), aboveFloor()) + reusable;
+  }
+
+  /** The files that it may still make, as last measured; empty if inodes are not counted. */
+  public OptionalLong roomInInodes() {
+    return inodes()
+        .map(now -> OptionalLong.of(now.free() - inodeFloor(now)))
+        .orElse(OptionalLong.empty());
+  }
+
+  public boolean lacksInodes() {
+    return roomInInodes().orElse(Long.MAX_VALUE) < leastFiles;
+  }
+
+  private Optional<Inodes> inodes() {
+    return space == null ? Optional.empty() : space.inodes();
+  }
+
+  private long inodeFloor(Inodes inodes) {
+    return InodeRules.floor(usage.priority(), leastFiles > 1, inodes);
   }
 
   /** Whether it cannot grow. */
@@ -65,6 +91,11 @@ public final class DiskAccount {
   /** Says that less room than this is of no use to the system. */
   public void growsBy(long bytes) {
     least = bytes;
+  }
+
+  /** Says that each of its items takes several files. */
+  public void growsByFiles(int files) {
+    leastFiles = files;
   }
 
   /** Says how many bytes within its files are free for new data. */
@@ -95,6 +126,9 @@ public final class DiskAccount {
 
   /** The room for deletions and compactions, which no cap limits. */
   public long roomToShrink() {
+    if (inodes().filter(now -> now.free() < InodeRules.lastFloor(now)).isPresent()) {
+      return -1;
+    }
     return space == null ? BudgetSettings.UNLIMITED : space.free() - rules().lastFloor(usage);
   }
 
@@ -110,6 +144,16 @@ public final class DiskAccount {
 
   /** Names the limit of its room, and who uses the disk. */
   public String limit() {
+    Optional<Inodes> inodes = inodes();
+    if (inodes.isPresent() && lacksInodes()) {
+      return "the disk of %s has %d of %d inodes free, and %s must leave %d"
+          .formatted(
+              folder,
+              inodes.get().free(),
+              inodes.get().total(),
+              system(),
+              inodeFloor(inodes.get()));
+    }
     return least > WORTH_NAMING
         ? cause() + "; it grows by " + Sizes.of(least) + " at a time"
         : cause();

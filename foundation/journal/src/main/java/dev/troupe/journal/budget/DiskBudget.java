@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.AbstractExtensionId;
@@ -39,7 +40,11 @@ public final class DiskBudget implements Extension {
    */
   @InternalApi
   public record FileSystem(
-      Path folder, long totalBytes, long freeBytes, List<DiskAccount> accounts) {}
+      Path folder,
+      long totalBytes,
+      long freeBytes,
+      Optional<Inodes> inodes,
+      List<DiskAccount> accounts) {}
 
   private final ExtendedActorSystem actors;
   private final BudgetSettings settings;
@@ -150,7 +155,11 @@ public final class DiskBudget implements Extension {
                 space.device(),
                 first ->
                     new FileSystem(
-                        account.folder(), space.total(), space.free(), new ArrayList<>()))
+                        account.folder(),
+                        space.total(),
+                        space.free(),
+                        space.inodes(),
+                        new ArrayList<>()))
             .accounts()
             .add(account);
       }

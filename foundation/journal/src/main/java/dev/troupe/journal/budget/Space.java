@@ -4,13 +4,14 @@ import dev.troupe.journal.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * One measurement of a file system.
  *
  * @param device equal for all its folders
  */
-record Space(Object device, long total, long free) {
+record Space(Object device, long total, long free, Optional<Inodes> inodes) {
 
   /** A folder that is not made yet lies where its parent does. A failing disk has no room. */
   static Space of(Disk disk, Path folder) {
@@ -19,9 +20,10 @@ record Space(Object device, long total, long free) {
       there = there.getParent();
     }
     try {
-      return new Space(device(there), there.toFile().getTotalSpace(), disk.usableBytes(there));
+      return new Space(
+          device(there), there.toFile().getTotalSpace(), disk.usableBytes(there), Inodes.of(there));
     } catch (IOException e) {
-      return new Space(folder, 0, 0);
+      return new Space(folder, 0, 0, Optional.empty());
     }
   }
 
