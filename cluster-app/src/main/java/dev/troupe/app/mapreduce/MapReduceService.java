@@ -45,10 +45,9 @@ public final class MapReduceService implements DeclaredService {
 
   /** Pieces of map output that are read, sent or written at the same time. */
   @Override
-  public long heapBytes(Config config) {
+  public long heapBytes(Config config, NodeSettings node) {
     MapReduceSettings settings = MapReduceSettings.of(config);
-    int slots =
-        settings.slots() > 0 ? settings.slots() : Runtime.getRuntime().availableProcessors();
+    int slots = slots(settings, node);
     MapReduceSettings.Shuffle shuffle = settings.shuffle();
     return (long) shuffle.piece() * (slots * shuffle.window() + shuffle.reads());
   }

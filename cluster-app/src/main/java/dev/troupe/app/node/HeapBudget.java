@@ -43,12 +43,14 @@ record HeapBudget(long heap, long services, long state, long waiting) {
 
   /**
    * Gives services so much of the spare part. The three others shrink if it is too small, by two
-   * thirds at most.
+   * thirds at most. Then the keys give up to half of theirs, if that makes it all fit.
    */
   HeapBudget lend(long bytes) {
     long lacking = Math.max(0, bytes - waiting);
     long each = Math.max(waiting / 3, waiting + Math.floorDiv(-lacking, PARTS - 1));
-    return new HeapBudget(heap, services + bytes, state, each);
+    long excess = services + bytes + state + (PARTS - 1) * each - heap;
+    long ofKeys = excess > 0 && excess <= state / 2 ? excess : 0;
+    return new HeapBudget(heap, services + bytes, state - ofKeys, each);
   }
 
   /** The settings with those parts that no operator has set. */

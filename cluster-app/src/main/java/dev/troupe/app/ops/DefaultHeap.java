@@ -23,6 +23,12 @@ record DefaultHeap(long voter, long worker) {
   /** SerialGC pauses for seconds with more. */
   private static final long MOST = 1024;
 
+  /** What the roles' own megabytes allow for. */
+  private static final int FEW_PROCESSORS = 8;
+
+  /** A task's shuffle takes 2 MiB, and other parts take their share of each mebibyte more. */
+  private static final long OF_A_PROCESSOR = 8;
+
   /** The JVM tells its cgroup's limit as the machine's memory. */
   static long memoryBytes() {
     return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
@@ -36,9 +42,9 @@ record DefaultHeap(long voter, long worker) {
   /**
    * For {@code troupe node}. Its roles get at most half the memory, or the kernel might kill it.
    */
-  static long ofSingleNode(long bytesForNode, List<String> roles) {
+  static long ofSingleNode(long bytesForNode, int processors, List<String> roles) {
     long usual = Math.max(LEAST_OF_VOTER, share(bytesForNode));
-    return Math.max(usual, Math.min(withRoles(usual, roles), (bytesForNode >> 20) / 2));
+    return Math.max(usual, Math.min(withRoles(usual, processors, roles), (bytesForNode >> 20) / 2));
   }
 
   /**
@@ -57,10 +63,11 @@ record DefaultHeap(long voter, long worker) {
     }
   }
 
-  /** Enlarges a heap that is too small for these roles. */
-  static long withRoles(long usual, List<String> roles) {
+  /** Enlarges a heap that is too small for these roles, on a node with so many processors. */
+  static long withRoles(long usual, int processors, List<String> roles) {
     long more = ServiceSpecs.of(roles).mapToLong(ServiceSpec::heapMegabytes).sum();
-    return more == 0 ? usual : Math.max(usual, LEAST_OF_VOTER + more);
+    long forTasks = OF_A_PROCESSOR * Math.max(0, processors - FEW_PROCESSORS);
+    return more == 0 ? usual : Math.max(usual, LEAST_OF_VOTER + more + forTasks);
   }
 
   /** A full disk ends no start: the heap then grows at a later one. */

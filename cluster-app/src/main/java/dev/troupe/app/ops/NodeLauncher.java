@@ -120,7 +120,8 @@ public final class NodeLauncher {
     DefaultHeap heap =
         DefaultHeap.of(cluster.data(), cluster.places().size(), DefaultHeap.memoryBytes());
     long size = cluster.isWorker(place.name()) ? heap.worker() : heap.voter();
-    return HEAP.formatted(DefaultHeap.withRoles(size, roles(place.configFile())));
+    int processors = Runtime.getRuntime().availableProcessors() / cluster.places().size();
+    return HEAP.formatted(DefaultHeap.withRoles(size, processors, roles(place.configFile())));
   }
 
   private static List<String> roles(Path file) {
@@ -139,8 +140,9 @@ public final class NodeLauncher {
             .skip(3)
             .flatMap(word -> roles(Path.of(word.replaceFirst("^--config=", ""))).stream())
             .toList();
-    long heap =
-        DefaultHeap.ofSingleNode(DefaultHeap.memoryBytes() / Long.parseLong(args[0]), roles);
+    int nodes = Integer.parseInt(args[0]);
+    int processors = Runtime.getRuntime().availableProcessors() / nodes;
+    long heap = DefaultHeap.ofSingleNode(DefaultHeap.memoryBytes() / nodes, processors, roles);
     options(roles, args[1].isEmpty() ? HEAP.formatted(heap) : args[1]).forEach(System.out::println);
   }
 

@@ -23,6 +23,7 @@ import org.apache.pekko.annotation.InternalApi;
 @ServiceSpec(
     role = "s3",
     onDemand = "objects in GFS",
+    heapMegabytes = 256,
     needs = GfsNode.ROLE,
     gatewayTo = GfsNode.ROLE,
     settings = "s3",

@@ -53,7 +53,7 @@ class DefaultHeapTest {
     "1, aurora, 512"
   })
   void aSingleNodesHeapFollowsItsMachineAndItsRoles(long gigabytes, String roles, long heap) {
-    assertThat(DefaultHeap.ofSingleNode(gigabytes << 30, List.of(roles.split(" ", -1))))
+    assertThat(DefaultHeap.ofSingleNode(gigabytes << 30, 4, List.of(roles.split(" ", -1))))
         .isEqualTo(heap);
   }
 }
