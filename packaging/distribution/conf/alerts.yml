@@ -48,7 +48,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.system }} has no room to grow on {{ $labels.instance }}"
-          description: "Delete data, add a node, or raise troupe.disk.max-bytes."
+          description: "`troupe status` says whether it lacks bytes or inodes. Delete data, add a node, or raise troupe.disk.max-bytes."
+
+      - alert: TroupeReplicasFillHeap
+        expr: troupe_gfs_replicas > 0.95 * troupe_gfs_replicas_limit
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has nearly as many replicas as its heap allows"
+          description: "Delete files, add a node, or raise the heap."
 
       - alert: TroupeChunksLackReplicas
         expr: troupe_gfs_master_chunks_underreplicated > 0

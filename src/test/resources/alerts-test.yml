@@ -17,6 +17,10 @@ tests:
       - {series: 'troupe_journal_state{instance="ill",state="full"}', values: 1+0x40}
       - {series: 'troupe_disk_short{instance="well",system="gfs"}', values: 0+0x39 1}
       - {series: 'troupe_disk_short{instance="ill",system="gfs"}', values: 1+0x40}
+      - {series: 'troupe_gfs_replicas{instance="well"}', values: 90+0x39 99}
+      - {series: 'troupe_gfs_replicas{instance="ill"}', values: 99+0x40}
+      - {series: 'troupe_gfs_replicas_limit{instance="well"}', values: 100+0x40}
+      - {series: 'troupe_gfs_replicas_limit{instance="ill"}', values: 100+0x40}
       - {series: 'troupe_gfs_master_chunks_underreplicated{instance="well"}', values: 0+0x39 3}
       - {series: 'troupe_gfs_master_chunks_underreplicated{instance="ill"}', values: 3+0x40}
       - {series: 'troupe_frangipani_petal_partitions_degraded{instance="well"}', values: 0+0x39 3}
@@ -33,6 +37,7 @@ tests:
           - {labels: '{alertname="TroupeNoLeader",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupeJournalRefusesWrites",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupeDiskShort",instance="ill"}', value: 1}
+          - {labels: '{alertname="TroupeReplicasFillHeap",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupeChunksLackReplicas",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupePartitionsLackCopies",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupeCertificateExpires",instance="ill"}', value: 1}

@@ -151,6 +151,8 @@ final class BalanceRound {
       if ((best == null || order.compare(to, best) < 0)
           && wanted.bytes > 0
           && to.server.freeBytes >= file.chunkSize()
+          && to.server.takesReplicas()
+          && !to.server.isShortOfReplicas()
           && !holders.contains(to.server)
           && BalancePlan.helps(wanted.from, to, wanted.bytes, good)
           && takesChunks(turn, to.server)) {

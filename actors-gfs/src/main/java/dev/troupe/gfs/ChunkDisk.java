@@ -32,6 +32,8 @@ final class ChunkDisk {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChunkDisk.class);
 
+  private record Room(long bytes, long replicas) {}
+
   private final class Task<T> {
     final Callable<T> work;
     final BiConsumer<T, Throwable> then;
@@ -94,6 +96,9 @@ final class ChunkDisk {
   private boolean checkpointFails;
   private long badBeats;
   private long free;
+
+  /** For how many more replicas it has inodes. */
+  private long freeReplicas = Long.MAX_VALUE;
 
   /**
    * @param several whether the chunkserver has other disks
@@ -166,28 +171,28 @@ final class ChunkDisk {
     checkpoint();
   }
 
-  private long freeIfReadable() throws IOException {
+  private Room freeIfReadable() throws IOException {
     store.checkFolder();
-    return store.free();
+    return new Room(store.free(), store.freeReplicas());
   }
 
-  private void measured(Long bytes, Throwable failed) {
+  private void measured(Room room, Throwable failed) {
     unreadable = failed != null;
     if (unreadable || !doubted) {
-      judge(bytes, failed);
+      judge(room, failed);
       return;
     }
     // The listing of a dead or read-only disk can come from the operating system's cache.
     doubted = false;
-    Callable<Long> probe =
+    Callable<Room> probe =
         () -> {
           store.checkWriting();
-          return bytes;
+          return room;
         };
     new Task<>(probe, this::judge).start();
   }
 
-  private void judge(Long bytes, Throwable failed) {
+  private void judge(Room room, Throwable failed) {
     measuring = false;
     if (failed != null && failure == null) {
       LOG.error("The folder of chunks {} cannot be used; it is tried again", name, failed);
@@ -195,7 +200,8 @@ final class ChunkDisk {
       LOG.info("The folder of chunks {} can be used again", name);
     }
     failure = failed == null ? null : failed.toString();
-    free = failed == null ? Math.max(0, bytes - world.settings.keptFree()) : 0;
+    free = failed == null ? Math.max(0, room.bytes() - world.settings.keptFree()) : 0;
+    freeReplicas = failed == null ? room.replicas() : 0;
   }
 
   private void checkpoint() {
@@ -231,6 +237,10 @@ final class ChunkDisk {
   /** What new bytes may take. */
   long free() {
     return isServing() ? free : 0;
+  }
+
+  long freeReplicas() {
+    return freeReplicas;
   }
 
   /** Takes room for bytes that are to be appended; false if there is none. */

@@ -113,7 +113,9 @@ final class ChunkDisks {
     ChunkDisk chosen = null;
     long total = 0;
     for (ChunkDisk disk : disks) {
-      if (disk.free() >= Math.max(1, bytes) && !disk.duplicates.containsKey(handle)) {
+      if (disk.free() >= Math.max(1, bytes)
+          && disk.freeReplicas() > 0
+          && !disk.duplicates.containsKey(handle)) {
         disk.credit += disk.free();
         total += disk.free();
         chosen = chosen == null || disk.credit > chosen.credit ? disk : chosen;
@@ -128,6 +130,16 @@ final class ChunkDisks {
   /** What new bytes may take. */
   long free() {
     return disks.stream().mapToLong(ChunkDisk::free).sum();
+  }
+
+  /** For how many more replicas they have inodes. Without bytes, inodes are not the limit. */
+  int freeReplicas() {
+    return (int)
+        disks.stream()
+            .filter(disk -> disk.free() > 0)
+            .mapToLong(disk -> Math.min(Integer.MAX_VALUE, disk.freeReplicas()))
+            .reduce((sum, more) -> Math.min(Integer.MAX_VALUE, sum + more))
+            .orElse(Integer.MAX_VALUE);
   }
 
   /** Of all replicas. */

@@ -103,6 +103,7 @@ final class ChunkServerDuties {
             .toList();
     List<Long> damaged =
         world.damaged().stream().limit(MOST_DAMAGED).map(replica -> replica.handle).toList();
+    copies.limits.tellIfShort();
     world.network.sendWithBeat(
         world.master,
         new GfsMessage.Heartbeat(
@@ -160,7 +161,7 @@ final class ChunkServerDuties {
         world.replicas.size(),
         world.damaged().size(),
         world.disks.usedBytes(),
-        world.free(),
+        copies.limits.free() > 0 ? world.free() : 0,
         world.budget.used(),
         (int) leases,
         world.counters.reads,

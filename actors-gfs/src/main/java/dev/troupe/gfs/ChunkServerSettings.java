@@ -53,6 +53,7 @@ public record ChunkServerSettings(
    * @param checkpointAfter how long changes stay in the journal while it has room
    * @param scrubBytesPerSecond how fast each disk is scrubbed; 0 for never
    * @param scrubInterval the least time from the start of one pass to that of the next
+   * @param maxReplicas on all disks together
    */
   @InternalApi
   public record Storage(
@@ -63,7 +64,13 @@ public record ChunkServerSettings(
       int smallAppend,
       Duration checkpointAfter,
       long scrubBytesPerSecond,
-      Duration scrubInterval) {
+      Duration scrubInterval,
+      int maxReplicas) {
+
+    /** What the replicas may take of the heap. */
+    public long heapBytes() {
+      return maxReplicas * HeapRules.REPLICA_BYTES;
+    }
 
     private static Storage of(Config application) {
       CheckedConfig config = new CheckedConfig(application, "troupe.gfs.chunkserver");
@@ -81,7 +88,10 @@ public record ChunkServerSettings(
           (int) config.bytes("journal.small-append", 0, GfsLimits.PIECE),
           config.duration("journal.checkpoint-after"),
           config.bytes("scrub.bytes-per-second", 0, Long.MAX_VALUE),
-          config.duration("scrub.interval"));
+          config.duration("scrub.interval"),
+          config.text("max-replicas").equals("auto")
+              ? HeapRules.filesFor(Runtime.getRuntime().maxMemory())
+              : config.count("max-replicas", 1, HeapRules.MOST_FILES));
     }
 
     JournalLimits journal() {

@@ -171,11 +171,6 @@ final class ChunkServerWorld {
     return damaged.stream().map(replicas::get).toList();
   }
 
-  /** Why no new replica comes here. */
-  String whyNoRoom() {
-    return draining ? "the node is about to go" : FULL;
-  }
-
   /** Why something failed, for those who asked for it; null if it did not. */
   static Refusal refusal(Throwable failure) {
     if (failure == null) {

@@ -30,11 +30,13 @@ final class GarbageRules {
   static boolean lackRoom(Collection<MasterServer> servers, GfsSettings settings) {
     // One that has sent no heartbeat yet seems to have neither data nor room.
     long full =
-        servers.stream()
-            .filter(one -> one.usedBytes > 0)
-            .filter(one -> one.freeBytes < Math.max(one.usedBytes / 20, settings.chunkSize()))
-            .count();
+        servers.stream().filter(one -> one.usedBytes > 0 && isNearlyFull(one, settings)).count();
     return servers.size() - full < Math.min(servers.size(), settings.replication());
+  }
+
+  private static boolean isNearlyFull(MasterServer server, GfsSettings settings) {
+    return server.isShortOfReplicas()
+        || server.freeBytes < Math.max(server.usedBytes / 20, settings.chunkSize());
   }
 
   /** Whether nobody will finish a draft. */

@@ -173,5 +173,6 @@ public final class GfsKryo implements KryoModule {
     table.add(70_135, ObjectProblem.class);
     table.add(70_150, GfsMessage.BytesToVerify.class, new BytesToVerifySerializer());
     table.add(70_151, GfsMessage.ReplicaFile.class);
+    table.add(70_152, GfsMessage.ReplicaRoom.class);
   }
 }

@@ -653,6 +653,16 @@ public sealed interface GfsMessage extends KryoMessage {
       implements ToMaster {}
 
   /**
+   * Goes before each {@link Heartbeat} of a chunkserver whose heap or inodes are nearly used up.
+   *
+   * @param free how many more replicas it takes
+   * @param limit names the cause, for people
+   */
+  @Growing
+  @InternalApi
+  record ReplicaRoom(String server, long life, int free, String limit) implements ToMaster {}
+
+  /**
    * The answer.
    *
    * @param extended the leases that go on for their full time from {@code sentNanos} on, by handle

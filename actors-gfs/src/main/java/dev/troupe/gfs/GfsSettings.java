@@ -169,7 +169,7 @@ public record GfsSettings(
         config.bytes("master.copy-bytes-per-second", 1, Long.MAX_VALUE),
         config.count("master.snapshot-events", 1, Integer.MAX_VALUE),
         config.text(FILES).equals(AUTO)
-            ? MasterRoom.filesFor(Runtime.getRuntime().maxMemory())
-            : config.count(FILES, 1, MasterRoom.MOST_FILES));
+            ? HeapRules.filesFor(Runtime.getRuntime().maxMemory())
+            : config.count(FILES, 1, HeapRules.MOST_FILES));
   }
 }

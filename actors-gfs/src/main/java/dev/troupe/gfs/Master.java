@@ -246,7 +246,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   private void onRecovered() {
     position.require(lastSequenceNumber(context));
     long nanos = setup.clock().monotonicNanos();
-    desk = new MasterDesk(setup.settings(), self, setup.random(), nanos);
+    desk = new MasterDesk(setup.settings(), setup.peers(), self, setup.random(), nanos);
     sinceNanos = nanos;
     upgrade = new MasterUpgrade(setup.settings(), setup.peers(), nanos);
     queue.tell(new MasterQueue.Ready(null, position));

@@ -45,14 +45,21 @@ final class MasterCapacity {
   /** Empty if the writer has room, or should wait for it. */
   Optional<Refused> refusal(MasterTurn turn, AskLease ask, MasterFile file) {
     long lately = recent.stream().mapToLong(Sample::mostFree).max().orElse(Long.MAX_VALUE);
-    if (lately >= file.chunkSize()
-        || !needsRoom(turn, ask, file)
-        || mostFree(turn) >= file.chunkSize() - deletedBytes(turn.state().names())) {
+    if (lately >= file.chunkSize() || !needsRoom(turn, ask, file) || getsRoom(turn, file)) {
       return Optional.empty();
     }
-    String why =
-        "no chunkserver has room for one more chunk; the nodes' status names the limit, and who uses the room";
+    String why = servers.whyNoRoom() + "; the nodes' status names the limit, and who uses the room";
     return Optional.of(new Refused(ask.id(), Refusal.NO_ROOM, GfsClientRules.FULL + why));
+  }
+
+  /** Whether what is deleted will make room. Any replica that goes frees heap and inodes. */
+  private boolean getsRoom(MasterTurn turn, MasterFile file) {
+    long deleted = deletedBytes(turn.state().names());
+    long needed = file.chunkSize() - deleted;
+    return mostFree(turn) >= file.chunkSize()
+        || locations.staying(turn).stream()
+            .filter(one -> one.freeBytes >= needed)
+            .anyMatch(one -> deleted > 0 || one.hasGarbage());
   }
 
   /** Makes a refusal of {@link MasterRoom} final, unless names are about to go. */
@@ -104,7 +111,10 @@ final class MasterCapacity {
     }
     return locations.staying(turn).stream()
         .mapToLong(
-            it -> !it.hasReported || it.measuring || it.draining ? Long.MAX_VALUE : it.freeBytes)
+            it ->
+                !it.hasReported || it.measuring || it.draining
+                    ? Long.MAX_VALUE
+                    : it.roomForChunks())
         .max()
         .orElse(Long.MAX_VALUE);
   }

@@ -128,13 +128,14 @@ final class MasterCopyOnWrite {
   private List<MasterServer> makers(
       MasterTurn turn, MasterFile file, List<MasterServer> holders, Set<String> failed) {
     List<MasterServer> local = usable(turn, locations.staying(turn, holders), failed);
+    local.removeIf(server -> !server.takesReplicas());
     List<MasterServer> makers =
         new ArrayList<>(
             PlacementRules.choose(local, Set.of(), file.replication(), file.chunkSize(), random));
     int missing = file.replication() - makers.size();
     if (missing > 0) {
       List<MasterServer> others = usable(turn, locations.staying(turn), failed);
-      others.removeAll(holders);
+      others.removeIf(server -> holders.contains(server) || !server.takesReplicas());
       Set<String> racks = new TreeSet<>();
       makers.forEach(server -> racks.add(server.rack));
       makers.addAll(PlacementRules.choose(others, racks, missing, file.chunkSize(), random));

@@ -69,7 +69,12 @@ final class MasterDesk {
    * @param self where chunkservers answer
    * @param sinceNanos when this life of the master began
    */
-  MasterDesk(GfsSettings settings, Address self, RandomGenerator random, long sinceNanos) {
+  MasterDesk(
+      GfsSettings settings,
+      MasterPeers peers,
+      Address self,
+      RandomGenerator random,
+      long sinceNanos) {
     this.settings = settings;
     this.self = self;
     this.servers = new MasterServers(settings);
@@ -89,7 +94,7 @@ final class MasterDesk {
         new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.snapshots = new MasterSnapshots(settings);
     this.objects = new MasterObjects(settings, servers, locations);
-    this.room = new MasterRoom(settings);
+    this.room = new MasterRoom(settings, peers);
     this.capacity = new MasterCapacity(settings, servers, locations);
     this.deletions = new MasterDeletions(settings, servers, locations, garbage, room, sinceNanos);
     this.writers = new MasterWriters(settings, sinceNanos);
@@ -101,6 +106,8 @@ final class MasterDesk {
       request(turn, request);
     } else if (message instanceof Heartbeat beat) {
       heartbeat(turn, beat);
+    } else if (message instanceof GfsMessage.ReplicaRoom left) {
+      servers.heard(left);
     } else if (message instanceof Register part) {
       registrations.register(turn, part);
     } else if (message instanceof Report part) {
@@ -419,7 +426,7 @@ final class MasterDesk {
         !servers.isSuspected(server, nanos),
         server.replicas(),
         server.usedBytes,
-        server.freeBytes);
+        server.roomForChunks());
   }
 
   /** Goes on with a snapshot that is under way. */
@@ -428,6 +435,7 @@ final class MasterDesk {
   }
 
   void tick(MasterTurn turn) {
+    room.tick();
     locations.tick(turn.nanos());
     servers.dropMissing(turn.nanos()).forEach(registrations::dropped);
     registrations.tick(turn);

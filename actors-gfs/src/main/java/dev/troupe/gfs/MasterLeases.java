@@ -194,7 +194,7 @@ final class MasterLeases {
       return new Refused(ask.id(), Refusal.NOT_YET, "not all chunkservers have registered yet");
     }
     return chunk.isNew()
-        ? new Refused(ask.id(), Refusal.NO_ROOM, "no chunkserver has room for one more chunk")
+        ? new Refused(ask.id(), Refusal.NO_ROOM, servers.whyNoRoom())
         : new Refused(ask.id(), Refusal.NOT_YET, "no chunkserver that has the chunk answers");
   }
 

@@ -53,7 +53,7 @@ final class MasterOperators {
         state(turn, server),
         server.replicas(),
         server.usedBytes,
-        server.freeBytes);
+        server.roomForChunks());
   }
 
   private String state(MasterTurn turn, MasterServer server) {

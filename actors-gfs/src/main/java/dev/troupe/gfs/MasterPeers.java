@@ -27,6 +27,11 @@ public interface MasterPeers {
     return List.of();
   }
 
+  /** The lowest {@code troupe.gfs.master.files} that a voter has told of. */
+  default int mostFiles() {
+    return Integer.MAX_VALUE;
+  }
+
   /** The names of the nodes that have a reachable chunkserver, or may show one in a moment. */
   default List<String> expected() {
     return List.of();

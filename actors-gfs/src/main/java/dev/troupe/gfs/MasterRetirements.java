@@ -206,7 +206,7 @@ final class MasterRetirements {
   private void lookForRoom(
       MasterTurn turn, RetirementCount count, MasterFile file, List<MasterServer> good) {
     for (MasterServer server : servers.all()) {
-      if (server.freeBytes >= file.chunkSize()
+      if (server.roomForChunks() >= file.chunkSize()
           && !good.contains(server)
           && !turn.state().holders().isRetiring(server.node())
           && !isAwaited(turn, server)) {

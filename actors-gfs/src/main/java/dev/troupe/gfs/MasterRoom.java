@@ -8,13 +8,6 @@ import java.util.Optional;
 /** Keeps the metadata within the master's heap: all of them are there (§2.6.1). */
 final class MasterRoom {
 
-  static final int MOST_FILES = 100_000_000;
-
-  /** The default of fd3f04f6, whose master must hold all if it takes over during an upgrade. */
-  private static final int FORMER_FILES = 50_000;
-
-  private static final long SMALL_HEAP = 512L << 20;
-
   /** What the master takes to know where a chunk's replicas are. */
   private static final long LOCATION_BYTES = 24;
 
@@ -26,22 +19,21 @@ final class MasterRoom {
   /** A backup leaves the rest to the writers. */
   private static final double MOST_WITH_BACKUP = 0.95;
 
-  private final int files;
+  private final int ownFiles;
   private final boolean followsHeap;
+  private final MasterPeers peers;
+  private int files;
 
-  MasterRoom(GfsSettings settings) {
-    this.files = settings.master().files();
+  MasterRoom(GfsSettings settings, MasterPeers peers) {
+    this.ownFiles = settings.master().files();
     this.followsHeap = settings.names().filesFollowHeap();
+    this.peers = peers;
+    tick();
   }
 
-  /**
-   * The limit for a heap. The metadata get a tenth of a small one, in which a node's other services
-   * need the rest, and a quarter of all beyond that.
-   */
-  static int filesFor(long heap) {
-    long share = Math.min(heap, SMALL_HEAP) / 10 + Math.max(0, heap - SMALL_HEAP) / 4;
-    long files = (share - MasterAnswers.HEAP_BYTES) / GfsSettings.Master.FILE_BYTES;
-    return (int) Math.max(FORMER_FILES, Math.min(MOST_FILES, files));
+  /** Each voter holds all names, so the one with the smallest heap sets the limit. */
+  void tick() {
+    files = Math.min(ownFiles, peers.mostFiles());
   }
 
   /** Why these events cannot happen; empty if they can. */
@@ -132,11 +124,13 @@ final class MasterRoom {
     String why;
     if (count > most(state)) {
       String limit =
-          !followsHeap
-              ? "troupe.gfs.master.files allows"
-              : state.isUpgraded()
-                  ? "its heap allows; see troupe.gfs.master.files"
-                  : "troupe.gfs.master.files allows until all nodes are upgraded";
+          most(state) == files && files < ownFiles
+              ? "the voter with the smallest heap allows; see troupe.gfs.master.files"
+              : !followsHeap
+                  ? "troupe.gfs.master.files allows"
+                  : state.isUpgraded()
+                      ? "its heap allows; see troupe.gfs.master.files"
+                      : "troupe.gfs.master.files allows until all nodes are upgraded";
       why =
           String.format(
               Locale.ROOT, "the master has %,d %s, as many as %s", most(state), what, limit);
@@ -152,7 +146,7 @@ final class MasterRoom {
   }
 
   private int most(MasterState state) {
-    return followsHeap && !state.isUpgraded() ? FORMER_FILES : files;
+    return followsHeap && !state.isUpgraded() ? HeapRules.FORMER_FILES : files;
   }
 
   /** Long names and snapshots take more than the count shows. */

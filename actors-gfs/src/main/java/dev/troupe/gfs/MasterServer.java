@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.GfsMessage.ReplicaRoom;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,6 +17,9 @@ final class MasterServer {
 
   /** How much garbage fits into one message, with room to spare. */
   private static final int GARBAGE_AT_ONCE = 1_000;
+
+  /** The heartbeats for which a {@link ReplicaRoom} holds; the next one may be lost. */
+  private static final int ROOM_HOLDS = 2;
 
   private static final class Garbage {
     final ReplicaReport replica;
@@ -36,6 +40,11 @@ final class MasterServer {
   private boolean dropped;
 
   private final TreeMap<Long, Garbage> garbage = new TreeMap<>();
+
+  /** Null while it has room for plenty of replicas. */
+  private ReplicaRoom replicaRoom;
+
+  private int beatsSinceRoom;
 
   /** Whether it has told of all its replicas. Until then none of them counts. */
   boolean registered;
@@ -100,6 +109,32 @@ final class MasterServer {
     return usedBytes / Math.max(1.0, (double) usedBytes + freeBytes);
   }
 
+  void heard(ReplicaRoom room) {
+    replicaRoom = room;
+    beatsSinceRoom = 0;
+  }
+
+  /** Whether its heap and inodes allow one more replica. */
+  boolean takesReplicas() {
+    return replicaRoom == null || replicaRoom.free() > 0;
+  }
+
+  /** Whether its heap or inodes are nearly used up, even when it has deleted its garbage. */
+  boolean isShortOfReplicas() {
+    return replicaRoom != null
+        && ReplicaLimits.isShort(replicas, (long) replicaRoom.free() + garbage.size());
+  }
+
+  /** Only for one that takes no replicas. */
+  String whyNoReplicas() {
+    return node() + " takes no more replicas, since " + replicaRoom.limit();
+  }
+
+  /** What the replica of a new chunk may take. */
+  long roomForChunks() {
+    return takesReplicas() ? freeBytes : 0;
+  }
+
   /** The master forgets it, with its replicas. */
   void drop() {
     if (!dropped) {
@@ -120,6 +155,9 @@ final class MasterServer {
     freeBytes = beat.freeBytes();
     usedBytes = beat.usedBytes();
     draining = beat.draining();
+    if (replicaRoom != null && ++beatsSinceRoom > ROOM_HOLDS) {
+      replicaRoom = null;
+    }
     beat.damaged().stream().filter(handle -> !damaged.contains(handle)).forEach(changed::accept);
     damaged = Set.copyOf(beat.damaged());
     // Of one whose version is lost nobody has told at the registration.

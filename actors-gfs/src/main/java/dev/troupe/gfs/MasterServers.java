@@ -15,6 +15,8 @@ final class MasterServers {
   /** Pages of the table that a tick searches for replicas of dropped chunkservers: some ms. */
   private static final int PURGED = 4_000;
 
+  private static final String NO_ROOM = "no chunkserver has room for one more chunk";
+
   private final GfsSettings settings;
   private final long suspectNanos;
   private final long hintedNanos;
@@ -90,6 +92,22 @@ final class MasterServers {
       server.heard(beat, nanos, changed::add);
     }
     return server;
+  }
+
+  void heard(GfsMessage.ReplicaRoom room) {
+    MasterServer server = get(room.server(), room.life());
+    if (server != null) {
+      server.heard(room);
+    }
+  }
+
+  /** Why no new chunk can be placed, with the first limit of replicas that is reached. */
+  String whyNoRoom() {
+    return all().stream()
+        .filter(server -> !server.takesReplicas())
+        .findFirst()
+        .map(server -> NO_ROOM + ": " + server.whyNoReplicas())
+        .orElse(NO_ROOM);
   }
 
   void hint(NodeReachable hint) {

@@ -14,6 +14,8 @@ final class PlacementRules {
 
   private static final long BUSY = 1L << 33;
 
+  private static final long NEARLY_FULL = 1L << 32;
+
   private PlacementRules() {}
 
   /**
@@ -67,6 +69,7 @@ final class PlacementRules {
       long cost =
           (used.contains(server.rack) ? SAME_RACK : 0)
               + (server.copies >= mostCopies ? BUSY : 0)
+              + (server.isShortOfReplicas() ? NEARLY_FULL : 0)
               + load(server);
       if (cost < least) {
         least = cost;

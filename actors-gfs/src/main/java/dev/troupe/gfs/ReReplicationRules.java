@@ -66,7 +66,7 @@ final class ReReplicationRules {
       int mostCopies,
       RandomGenerator random) {
     List<MasterServer> empty = new ArrayList<>(alive);
-    empty.removeAll(holders);
+    empty.removeIf(server -> holders.contains(server) || !server.takesReplicas());
     Set<String> racks = new TreeSet<>();
     good.forEach(server -> racks.add(server.rack));
     List<MasterServer> chosen =

@@ -16,6 +16,7 @@ final class ReplicaCopies {
 
   private static final int MADE_KEPT = 4096;
 
+  final ReplicaLimits limits;
   private final ChunkServerWorld world;
   private final Set<Made> made = new LinkedHashSet<>();
 
@@ -26,6 +27,7 @@ final class ReplicaCopies {
 
   ReplicaCopies(ChunkServerWorld world) {
     this.world = world;
+    this.limits = new ReplicaLimits(world, this);
   }
 
   /**
@@ -53,7 +55,7 @@ final class ReplicaCopies {
     } else if (mayHaveBeenMade(order, known)) {
       refuse(order, Refusal.STALE, "the replica may have been made and lost since this order");
     } else {
-      start(order, known == null ? world.disks.choose(order.handle(), order.length()) : known.disk);
+      start(order, known == null ? limits.choose(order.handle(), order.length()) : known.disk);
     }
   }
 
@@ -76,7 +78,7 @@ final class ReplicaCopies {
   /** A copy replaces an older replica by a rename, so it goes to the same disk. */
   private void start(CopyReplica order, ChunkDisk disk) {
     if (world.draining || disk == null || disk.free() < order.length()) {
-      refuse(order, Refusal.NO_ROOM, world.whyNoRoom());
+      refuse(order, Refusal.NO_ROOM, limits.whyNoRoom());
       return;
     }
     ReplicaCopy begun = new ReplicaCopy(world, this, disk, order);
@@ -106,6 +108,10 @@ final class ReplicaCopies {
     for (ReplicaCopy copy : all()) {
       copy.refused(answer);
     }
+  }
+
+  int count() {
+    return copies.size();
   }
 
   boolean needTicks() {

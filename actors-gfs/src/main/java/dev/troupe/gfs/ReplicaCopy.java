@@ -83,8 +83,14 @@ final class ReplicaCopy {
 
   void begin() {
     working = true;
+    boolean replaces = world.replicas.containsKey(handle());
     disk.run(
-        () -> disk.store.beginCopy(handle()),
+        () -> {
+          if (!replaces) {
+            disk.store.requireInodes();
+          }
+          return disk.store.beginCopy(handle());
+        },
         (made, failure) -> {
           target = made;
           worked(failure);

@@ -84,19 +84,22 @@ final class ReplicaOrders {
     } else if ((order.life() != 0 && order.life() != world.life) || created.contains(order)) {
       refuse(order, 0, Refusal.STALE, "the replica may have been made and lost since this order");
     } else {
-      make(order, world.draining ? null : world.disks.choose(order.handle(), 0));
+      make(order, world.draining ? null : copies.limits.choose(order.handle(), 0));
     }
   }
 
   private void make(CreateReplica order, ChunkDisk disk) {
     if (disk == null) {
-      refuse(order, 0, Refusal.NO_ROOM, world.whyNoRoom());
+      refuse(order, 0, Refusal.NO_ROOM, copies.limits.whyNoRoom());
       return;
     }
     Replica made = new Replica(world, disk, order.handle(), order.version());
     world.replicas.put(order.handle(), made);
     made.change(
-        none -> disk.store.create(order.handle(), order.version()),
+        none -> {
+          disk.store.requireInodes();
+          return disk.store.create(order.handle(), order.version());
+        },
         refusal -> {
           if (refusal != null) {
             world.replicas.remove(order.handle(), made);

@@ -61,7 +61,8 @@ final class VersionMembers {
     members.forEach(server -> racks.add(server.rack));
     List<MasterServer> candidates = locations.staying(turn);
     candidates.removeAll(members);
-    candidates.removeIf(server -> cannotTake(server, failed, turn.nanos()));
+    candidates.removeIf(
+        server -> !server.takesReplicas() || cannotTake(server, failed, turn.nanos()));
     int missing = file.replication() - members.size();
     return PlacementRules.choose(candidates, racks, missing, file.chunkSize(), random);
   }

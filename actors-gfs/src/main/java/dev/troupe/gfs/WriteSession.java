@@ -394,7 +394,8 @@ final class WriteSession {
 
   private void dropDraft() {
     // A large draft that was given up would keep its room until the master's draft-timeout.
-    boolean unwanted = !publishing && (staysDraft || position >= GfsLimits.PIECE);
+    boolean unwanted =
+        !publishing && (staysDraft || position >= GfsLimits.PIECE || mayHaveFilled());
     if ((reopened || unwanted) && file != null) {
       // If this fails too, the master ends the draft when the next writer has waited long enough.
       master.ask(
@@ -403,6 +404,14 @@ final class WriteSession {
           done -> {},
           why -> {});
     }
+  }
+
+  /** Small chunks can use up the chunkservers' inodes or heaps with few bytes. */
+  private boolean mayHaveFilled() {
+    return failure != null
+        && failure.why() == Refusal.NO_ROOM
+        && file != null
+        && position > file.chunkSize();
   }
 
   private void fail(GfsException why) {

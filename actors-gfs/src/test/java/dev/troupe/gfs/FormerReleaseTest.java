@@ -147,7 +147,8 @@ class FormerReleaseTest {
   void theHoldersOfFormerChunksAreLearnedAndUntilThenNobodyMayLeave() {
     Address master = new Address("n0", "", 0, GfsActors.MASTER);
     MasterDesk desk =
-        new MasterDesk(GfsSettings.of(ConfigFactory.load()), master, new Random(1), 0);
+        new MasterDesk(
+            GfsSettings.of(ConfigFactory.load()), MasterPeers.UPGRADED, master, new Random(1), 0);
     MasterTurn turn = new MasterTurn(formerState(), Duration.ofSeconds(1).toNanos(), 1);
     desk.take(turn, new GfsMessage.Retire(master, 1, "n2"));
     desk.tick(turn);

@@ -47,6 +47,21 @@ class MasterCapacityTest {
   }
 
   @Test
+  void theVoterWithTheSmallestHeapLimitsTheNamesButNotTheirDeletion() {
+    try (MasterWorld world = new MasterWorld(4, 3)) {
+      world.published("/a", 3);
+      world.published("/b", 3);
+      world.mostFiles = 1;
+      world.sim.runFor(Duration.ofSeconds(1));
+      Refused refused = (Refused) world.ask(id -> new GfsMessage.MakeFolder(client(), id, "/c"));
+      assertThat(refused.text()).contains("the voter with the smallest heap");
+      assertThat(world.status.full()).isTrue();
+      assertThat(world.ask(id -> new GfsMessage.Delete(client(), id, "/a", true, true)))
+          .isInstanceOf(GfsMessage.Done.class);
+    }
+  }
+
+  @Test
   void aWriterLeavesAFullHolderBehind() {
     try (MasterWorld world = new MasterWorld(3, 3)) {
       long log = world.records("/log").fileId();

@@ -262,8 +262,8 @@ class MasterCheckpointsTest {
 
   @Test
   void theLimitFollowsTheHeap() {
-    assertThat(MasterRoom.filesFor(128L << 20)).isEqualTo(50_000);
-    assertThat(MasterRoom.filesFor(1L << 30)).isGreaterThan(1_000_000);
-    assertThat(MasterRoom.filesFor(6L << 30)).isGreaterThan(10_000_000);
+    assertThat(HeapRules.filesFor(128L << 20)).isEqualTo(50_000);
+    assertThat(HeapRules.filesFor(1L << 30) * (150L + 541)).isBetween(150L << 20, 180L << 20);
+    assertThat(HeapRules.filesFor(6L << 30)).isGreaterThan(2_100_000);
   }
 }

@@ -39,6 +39,9 @@ final class MasterWorld implements AutoCloseable {
   /** The nodes whose chunkservers the master's own node expects. */
   List<String> expected = List.of();
 
+  /** The lowest limit of the other voters. */
+  int mostFiles = Integer.MAX_VALUE;
+
   private final MasterPeers peers =
       new MasterPeers() {
         @Override
@@ -49,6 +52,11 @@ final class MasterWorld implements AutoCloseable {
         @Override
         public List<String> expected() {
           return expected;
+        }
+
+        @Override
+        public int mostFiles() {
+          return mostFiles;
         }
       };
 

@@ -158,7 +158,7 @@ class MastersSoak {
   @Test
   void aLargeNamespaceMovesWhole() throws Exception {
     String settings =
-        "troupe.gfs { sync = flush, replication = 1, master.files = %s }"
+        "troupe.gfs { sync = flush, replication = 1, master.files = %s, chunkserver.max-replicas = %<s }"
             .formatted((COPIES + 1) * (FILES + 5_000));
     try (Trio trio = new Trio(folder).withAllSystems().with(settings).atFullSpeed().startAll();
         MapReduceConnection client = connect(trio)) {

@@ -118,6 +118,9 @@ public final class GfsSimulation implements Simulation<CountedReport> {
         stalls.begin();
         world.servers().forEach(server -> sim.node(server).files().leavesHoles(true));
       }
+      if (seed % 7 == 0) {
+        world.chunkServers.limitInodesFor(FAULTS);
+      }
       trouble(sim, damage, operator, world.buffers);
       stalls.stop();
       sim.schedule(QUIET.dividedBy(2), damage::shortenLogs);

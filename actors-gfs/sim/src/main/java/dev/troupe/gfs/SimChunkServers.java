@@ -31,6 +31,7 @@ final class SimChunkServers {
   private final GfsWorld world;
   private final Map<String, List<SimulatedDisk>> disks = new TreeMap<>();
   private final Map<String, ChunkServerStatus> statuses = new TreeMap<>();
+  private final Map<String, String> moreOfOne = new TreeMap<>();
   private String more = "";
   private long scrubbedOut;
 
@@ -43,9 +44,14 @@ final class SimChunkServers {
     more = settings;
   }
 
+  /** The same for one of them. */
+  void configure(String server, String settings) {
+    moreOfOne.put(server, settings + "\n");
+  }
+
   Config config(String server, Config node) {
     String own = server.equals("s5") ? "journal.size = 2 KiB\n" : "";
-    return ConfigFactory.parseString(SETTINGS + own + more)
+    return ConfigFactory.parseString(SETTINGS + own + moreOfOne.getOrDefault(server, "") + more)
         .atPath("troupe.gfs.chunkserver")
         .withFallback(node);
   }
@@ -75,6 +81,14 @@ final class SimChunkServers {
   /** The last one of its last life. */
   ChunkServerStatus status(String server) {
     return statuses.getOrDefault(server, ChunkServerStatus.STARTING);
+  }
+
+  /** Leaves the first three so few inodes that they run out within this time, and only then. */
+  void limitInodesFor(Duration time) {
+    List<SimulatedDisk> small =
+        world.servers().stream().limit(3).map(it -> disks(it).get(0)).toList();
+    small.forEach(disk -> disk.inodes = 20L * (1 + small.indexOf(disk)));
+    world.sim.schedule(time, () -> small.forEach(disk -> disk.inodes = Long.MAX_VALUE));
   }
 
   /** How many replicas scrubbing has found damaged. */

@@ -19,6 +19,10 @@ final class SimulatedDisk implements ChunkFiles {
 
   final String prefix;
   Health health = Health.GOOD;
+
+  /** The files that its replicas may have. */
+  long inodes = Long.MAX_VALUE;
+
   private final ChunkFiles node;
 
   /**
@@ -114,6 +118,18 @@ final class SimulatedDisk implements ChunkFiles {
   @Override
   public long free() throws IOException {
     return reading().free();
+  }
+
+  @Override
+  public long freeFiles() {
+    if (inodes == Long.MAX_VALUE) {
+      return inodes;
+    }
+    try {
+      return inodes - list().stream().filter(file -> file.matches(".*[.](chunk|sums)")).count();
+    } catch (IOException dead) {
+      return 0;
+    }
   }
 
   @Override

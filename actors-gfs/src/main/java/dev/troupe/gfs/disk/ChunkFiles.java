@@ -90,6 +90,12 @@ public interface ChunkFiles extends AutoCloseable {
   /** How many bytes the disk has left. */
   long free() throws IOException;
 
+  /** How many more files it may have for replicas; the disk's own journal comes on top. */
+  @InternalApi
+  default long freeFiles() {
+    return Long.MAX_VALUE;
+  }
+
   /** Closes all files. */
   @Override
   void close();

@@ -16,6 +16,9 @@ public final class ChunkStore implements AutoCloseable {
   /** The most bytes that are appended to a replica at once. */
   public static final int BATCH = 8 << 20;
 
+  /** The data and their log. */
+  @InternalApi public static final int FILES_OF_A_REPLICA = 2;
+
   private static final String PROBE = FileNames.NEW + "probe";
   private static final Logger LOGGER = LoggerFactory.getLogger(ChunkStore.class);
 
@@ -282,6 +285,20 @@ public final class ChunkStore implements AutoCloseable {
   /** How many bytes the disk has left. */
   public long free() throws IOException {
     return files.free();
+  }
+
+  /** For how many more replicas the disk has inodes. */
+  @InternalApi
+  public long freeReplicas() {
+    return Math.max(0, files.freeFiles()) / FILES_OF_A_REPLICA;
+  }
+
+  /** Asks anew for each replica, since other writers can take many inodes within a heartbeat. */
+  @InternalApi
+  public void requireInodes() throws IOException {
+    if (freeReplicas() == 0) {
+      throw new IOException("No space left on device: the disk is short of inodes");
+    }
   }
 
   @Override

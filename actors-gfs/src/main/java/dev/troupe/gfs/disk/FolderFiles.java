@@ -79,6 +79,7 @@ public final class FolderFiles implements ChunkFiles {
   private Closeable lock;
 
   private volatile LongSupplier free;
+  private volatile LongSupplier freeFiles = () -> Long.MAX_VALUE;
 
   private FolderFiles(Path folder, int mostOpen, Locker locker) {
     this.locker = locker;
@@ -341,10 +342,17 @@ public final class FolderFiles implements ChunkFiles {
     return free.getAsLong();
   }
 
-  /** Lets a node's budget say how many bytes the disk has left. */
+  @Override
   @InternalApi
-  public void measureBy(LongSupplier budget) {
-    free = budget;
+  public long freeFiles() {
+    return freeFiles.getAsLong();
+  }
+
+  /** Lets a node's budget say how many bytes and files the disk has left. */
+  @InternalApi
+  public void measureBy(LongSupplier bytes, LongSupplier files) {
+    free = bytes;
+    freeFiles = files;
   }
 
   @Override

@@ -105,7 +105,7 @@ final class ChunkServerFigures implements Network {
                   case "list" -> names();
                   case "length" -> isLog(arguments[0]) ? logBytes : extent.length();
                   case "read" -> read((String) arguments[0], (int) arguments[2]);
-                  case "free" -> 1L << 40;
+                  case "free", "freeFiles" -> 1L << 40;
                   default -> null;
                 });
   }

@@ -10,13 +10,14 @@ final class GfsMeters {
 
   private GfsMeters() {}
 
-  static void bind(MeterRegistry registry, GfsNode gfs) {
+  static void bind(MeterRegistry registry, GfsNode gfs, int maxReplicas) {
     var meters =
         new Meters<>(
             registry,
             "troupe.gfs.",
             () -> gfs.chunkServerStatus().orElse(ChunkServerStatus.STARTING));
     meters.gauge("replicas", "Replicas on this chunkserver", ChunkServerStatus::replicas);
+    meters.gauge("replicas.limit", "Replicas that its heap allows", now -> maxReplicas);
     meters.gauge(
         "replicas.damaged",
         "Replicas that fail their checksums or cannot be read",

@@ -6,6 +6,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
+import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.raft.RaftStatus;
@@ -35,12 +36,14 @@ final class GfsPart implements NodeService.Running {
   private final Optional<WebHdfsPort> webHdfs;
   private final LossAlarm alarm = new LossAlarm(System::nanoTime);
   private final Cancellable tell;
+  private final int maxReplicas;
 
   GfsPart(NodeContext node, GfsNode gfs, Optional<WebHdfsPort> webHdfs) {
     this.node = node;
     this.gfs = gfs;
     this.webHdfs = webHdfs;
     ActorSystem<?> system = node.system();
+    maxReplicas = ChunkServerSettings.of(system.settings().config()).storage().maxReplicas();
     Behavior<LostChunks> hearing =
         Behaviors.receiveMessage(
             lost -> {
@@ -93,6 +96,10 @@ final class GfsPart implements NodeService.Running {
                 status.degrade(
                     lost + "; start the nodes that had them, or restore or delete the files"));
     server.stream().flatMap(GfsPart::failedDisks).forEach(status::degrade);
+    if (server.filter(now -> now.replicas() >= maxReplicas).isPresent()) {
+      status.degrade(
+          "the chunkserver has as many replicas as its heap allows; delete files, add a node, or raise troupe.gfs.chunkserver.max-replicas or the heap");
+    }
     if (gfs.masterStatus().full()) {
       status.degrade(
           "the master is full; delete files, or raise troupe.gfs.master.files or the heap");
@@ -125,7 +132,7 @@ final class GfsPart implements NodeService.Running {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    GfsMeters.bind(registry, gfs);
+    GfsMeters.bind(registry, gfs, maxReplicas);
     GfsMasterMeters.bind(registry, gfs);
     webHdfs.ifPresent(port -> port.bindTo(registry));
   }

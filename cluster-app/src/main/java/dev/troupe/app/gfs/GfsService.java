@@ -63,14 +63,16 @@ public final class GfsService implements DeclaredService {
 
   @Override
   public long heapBytes(Config config) {
-    return ChunkServerSettings.of(config).memory();
+    ChunkServerSettings server = ChunkServerSettings.of(config);
+    return server.memory() + server.storage().heapBytes();
   }
 
   @Override
   public long heapBytes(Config config, NodeSettings node) {
     boolean master =
-        !Masters.arePinned(config, node.data())
-            || node.home(NAME, config, Masters.SETTINGS.get(NAME)).equals(node.name());
+        Masters.arePinned(config, node.data())
+            ? node.home(NAME, config, Masters.SETTINGS.get(NAME)).equals(node.name())
+            : node.votes();
     return heapBytes(config) + (master ? GfsSettings.of(config).master().heapBytes() : 0);
   }
 

@@ -55,6 +55,25 @@ class HeapBudgetTest {
   }
 
   @Test
+  void theKeysGiveWayOnlyIfThatMakesAllFit() {
+    HeapBudget usual = HeapBudget.of(DEFAULTS, 128 * MIB, 512 * MIB);
+    HeapBudget tight = usual.lend(200 * MIB);
+    assertThat(tight.state()).isBetween(119 * MIB, 121 * MIB);
+    assertThat(tight.missing(tight.in(DEFAULTS))).isZero();
+    assertThat(usual.lend(300 * MIB).state()).isEqualTo(usual.state());
+  }
+
+  @Test
+  void theReplicasHaveTheirShareOnEachNode() {
+    Config own =
+        ConfigFactory.parseString("troupe.gfs.chunkserver.max-replicas = 3000")
+            .withFallback(file("n2"));
+    NodeSettings node = NodeSettings.of(own);
+    assertThat(AllServices.heap(own, node, node.roles(), HEAP).services() - services("n2"))
+        .isEqualTo(2_000 * 541);
+  }
+
+  @Test
   void withMuchHeapNoDefaultGrowsBeyondItself() {
     HeapBudget budget = HeapBudget.of(DEFAULTS, 0, 65_536 * MIB);
     assertThat(complete(budget, DEFAULTS).getBytes("troupe.redis.max-bytes-in-flight"))
@@ -166,6 +185,8 @@ class HeapBudgetTest {
             """
             troupe.gfs.master-node = n1
             troupe.gfs.master.files = 1000
+            troupe.gfs.chunkserver.max-replicas = 1000
+            troupe.webhdfs.max-transfers = 8
             troupe.node {
               name = %s
               data = /tmp/some/where

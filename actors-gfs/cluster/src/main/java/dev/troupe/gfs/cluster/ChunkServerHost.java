@@ -9,6 +9,7 @@ import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsMessage.MasterAt;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.disk.ChunkFiles;
+import dev.troupe.gfs.disk.ChunkStore;
 import dev.troupe.gfs.disk.FolderFiles;
 import dev.troupe.journal.FolderLock;
 import dev.troupe.journal.JournalLockedException;
@@ -98,7 +99,16 @@ final class ChunkServerHost {
         DiskBudget.of(node.system())
             .forData(GfsNode.ROLE, Path.of(folder), keptFree, () -> usedIn(folder));
     account.growsBy(GfsSettings.of(node.system().settings().config()).chunkSize());
-    files.measureBy(() -> account.recount() + keptFree); // The chunkserver subtracts it again.
+    account.growsByFiles(ChunkStore.FILES_OF_A_REPLICA);
+    files.measureBy(
+        () -> {
+          account.recount();
+          return account.roomInBytes() + keptFree; // The chunkserver subtracts it again.
+        },
+        () -> {
+          account.measure();
+          return account.roomInInodes().orElse(Long.MAX_VALUE);
+        });
   }
 
   private long usedIn(String folder) {

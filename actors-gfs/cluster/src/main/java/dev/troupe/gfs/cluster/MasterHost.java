@@ -31,6 +31,9 @@ import org.apache.pekko.actor.typed.Props;
 final class MasterHost implements MasterPeers {
   private static final String STANDBY = "gfs-standby";
 
+  /** Begins the role by which a voter tells how many files its heap holds. */
+  private static final String FILES = "gfs-files-";
+
   private final ClusterNode node;
   private final Directory directory;
   private final GfsSettings settings;
@@ -40,6 +43,9 @@ final class MasterHost implements MasterPeers {
 
   /** Remembered, so that a voter which has stopped since holds nothing up. */
   private final Set<String> withObjects = ConcurrentHashMap.newKeySet();
+
+  /** By voter; remembered, since one that has stopped must hold all names when it is back. */
+  private final Map<String, Integer> files = new ConcurrentHashMap<>();
 
   private volatile MasterStatus status = MasterStatus.RECOVERING;
 
@@ -51,6 +57,8 @@ final class MasterHost implements MasterPeers {
     if (!actors.isEmpty()) {
       actors.add(standby.get().path().name());
       directory.subscribe(nodes -> nodes.values().forEach(this::noteRelease));
+      directory.subscribe(nodes -> nodes.values().forEach(this::noteFiles));
+      node.announce(FILES + settings.master().files());
     }
   }
 
@@ -81,6 +89,19 @@ final class MasterHost implements MasterPeers {
     } else if (runsGfs(other)) {
       withObjects.remove(other.name());
     }
+  }
+
+  private void noteFiles(Directory.Node other) {
+    other.roles().stream()
+        .filter(role -> role.matches(FILES + "[0-9]{1,9}"))
+        .forEach(role -> files.put(other.name(), Integer.valueOf(role.substring(FILES.length()))));
+  }
+
+  @Override
+  public int mostFiles() {
+    return node.masters().candidates().stream()
+        .mapToInt(voter -> files.getOrDefault(voter, Integer.MAX_VALUE))
+        .reduce(Integer.MAX_VALUE, Math::min);
   }
 
   private static boolean runsGfs(Directory.Node other) {

@@ -52,6 +52,11 @@ record MasterRun(Masters.Run run, Network plain, MasterPeers peers)
   }
 
   @Override
+  public int mostFiles() {
+    return peers.mostFiles();
+  }
+
+  @Override
   public List<String> expected() {
     return peers.expected();
   }

@@ -1,0 +1,28 @@
+package dev.troupe.gfs;
+
+/** Derives the default limits of GFS from a node's heap. */
+final class HeapRules {
+  static final int MOST_FILES = 100_000_000;
+
+  /** The default of fd3f04f6, whose master must hold all if it takes over during an upgrade. */
+  static final int FORMER_FILES = 50_000;
+
+  /** What a replica takes of its chunkserver's heap, with the listing of its files at a start. */
+  static final long REPLICA_BYTES = 541;
+
+  private static final long SMALL_HEAP = 512L << 20;
+
+  private HeapRules() {}
+
+  /**
+   * The limit of the master's files, and of the chunkserver's replicas, since each of three voters
+   * has both. Together they get a tenth of a small heap, in which a node's other services need the
+   * rest, and a quarter of all beyond that.
+   */
+  static int filesFor(long heap) {
+    long share = Math.min(heap, SMALL_HEAP) / 10 + Math.max(0, heap - SMALL_HEAP) / 4;
+    long files =
+        (share - MasterAnswers.HEAP_BYTES) / (GfsSettings.Master.FILE_BYTES + REPLICA_BYTES);
+    return (int) Math.max(FORMER_FILES, Math.min(MOST_FILES, files));
+  }
+}
