@@ -18,6 +18,7 @@ import dev.troupe.gfs.s3.wire.Operation;
 import dev.troupe.gfs.s3.wire.S3Error;
 import dev.troupe.gfs.s3.wire.S3Failure;
 import dev.troupe.gfs.s3.wire.S3Request;
+import dev.troupe.gfs.s3.wire.Unsupported;
 import dev.troupe.net.http.HttpConnection;
 import dev.troupe.net.http.HttpProtocol;
 import dev.troupe.net.users.Users;
@@ -64,6 +65,7 @@ final class S3Protocol implements HttpProtocol {
 
   private CompletionStage<Call> admit(
       S3Request request, HttpEntity body, HttpConnection connection) {
+    Unsupported.refuseBrowserFeatures(request);
     return authentication
         .identify(request, connection.client())
         .thenApply(
@@ -105,6 +107,11 @@ final class S3Protocol implements HttpProtocol {
 
   @Override
   public HttpResponse forbidden(HttpRequest request, String why) {
+    try {
+      Unsupported.refuseBrowserFeatures(S3Request.of(request));
+    } catch (S3Failure closer) {
+      return closer.response().addHeaders(FOR_BROWSERS);
+    }
     return S3Error.ACCESS_DENIED.because(why).response();
   }
 

@@ -91,6 +91,34 @@ class ObjectsTest {
   }
 
   @Test
+  void aPlusInTheSourceOfACopyIsASpace() throws IOException {
+    ports.put("a b", "space");
+    ports.put("a+b", "plus");
+    String source = "x-amz-copy-source: " + ports.path("a+b");
+    String upload = ports.s3.createMultipartUpload(it -> it.bucket(ports.bucket).key("d")).uploadId();
+
+    ports.raw("PUT " + ports.path("c"), "", source + "?versionId=null");
+    String part = ports.raw("PUT " + ports.path("d?partNumber=1&uploadId=" + upload), "", source);
+    ports.s3.copyObject(
+        it ->
+            it.sourceBucket(ports.bucket)
+                .sourceKey("a+b")
+                .destinationBucket(ports.bucket)
+                .destinationKey("e"));
+
+    assertThat(ports.text("c")).isEqualTo("space");
+    assertThat(part).contains(ports.put("f", "space"));
+    assertThat(ports.text("e")).isEqualTo("plus");
+    assertThat(ports.raw("GET " + ports.path("a+b"), "")).endsWith("plus");
+    assertThat(ports.raw("GET " + ports.path("?prefix=a+&encoding-type=url"), ""))
+        .contains("<Key>a%20b<")
+        .doesNotContain("a%2Bb");
+    assertThat(ports.raw("GET " + ports.path("?marker=a+b&encoding-type=url"), ""))
+        .contains("<Key>a%2Bb<")
+        .doesNotContain("<Key>a%20b<");
+  }
+
+  @Test
   void listingsPageInTheOrderOfUtf8AndKeysStayText() {
     List<String> keys = List.of(" <Key>&amp;]]> ", "a+b%20", "a.b", "a/", "a/x", "a0", "ｚ", "😀");
     keys.forEach(key -> ports.put(key, ""));

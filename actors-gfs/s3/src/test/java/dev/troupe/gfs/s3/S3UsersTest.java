@@ -162,6 +162,19 @@ class S3UsersTest {
   }
 
   @Test
+  void aBrowserHearsWhatIsMissingWithUsersAndWithout() throws IOException {
+    String preflight = presignedPut().replaceFirst("PUT", "OPTIONS");
+    String origin = "Origin: http://localhost:1";
+    String form = "Content-Type: multipart/form-data; boundary=b";
+    for (int round = 0; round < 2; round++) {
+      assertThat(ports.raw(preflight, "", origin)).contains("NotImplemented", "CORS");
+      assertThat(ports.raw("POST /" + bucket, "--b--", origin, form))
+          .contains("NotImplemented", "form");
+      ports.users();
+    }
+  }
+
+  @Test
   void aRemovedUsersUploadIsDropped() throws Exception {
     S3Server port = ports.open("");
     String host = "Host: " + ports.endpoint().getAuthority();

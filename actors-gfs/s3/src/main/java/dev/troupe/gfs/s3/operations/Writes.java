@@ -64,10 +64,14 @@ public final class Writes {
     } else if (source.equals(call.name()) && !replacesMetadata() && algorithm.isEmpty()) {
       throw S3Error.INVALID_REQUEST.because("a copy onto itself must replace the metadata");
     }
-    return Responses.patiently(
+    CompletionStage<XmlWriter> result =
         attemptCopy(source, COPY_ATTEMPTS)
-            .thenApply(copy -> Metadata.describe(new XmlWriter("CopyObjectResult"), copy)),
-        call.storage().system());
+            .thenApply(copy -> Metadata.describe(new XmlWriter("CopyObjectResult"), copy));
+    // MinIO's clients overlook an error behind status 200, and mc mv then deletes the source. So
+    // only a copy that may have to read the bytes sends its status early.
+    return algorithm.isEmpty()
+        ? result.thenApply(XmlWriter::response)
+        : Responses.patiently(result, call.storage().system());
   }
 
   private boolean replacesMetadata() {

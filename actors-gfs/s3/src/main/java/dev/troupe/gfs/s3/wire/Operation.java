@@ -5,7 +5,8 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The operations of the port, each with the parameter that selects it and the others that it takes.
- * Any further parameter is refused, or a PUT of an unknown subresource would overwrite the object.
+ * A change refuses any further parameter, or a PUT of an unknown subresource would overwrite the
+ * object. A read passes over those that mean nothing to S3 either.
  */
 @InternalApi
 public enum Operation {
@@ -72,8 +73,8 @@ public enum Operation {
         return operation;
       }
     }
-    throw request.method().equals("POST") || request.method().equals("OPTIONS")
-        ? Unsupported.feature("this " + request.method())
+    throw request.method().equals("POST")
+        ? Unsupported.feature("this POST")
         : S3Error.METHOD_NOT_ALLOWED.because(request.method() + " is not allowed here");
   }
 
@@ -84,8 +85,10 @@ public enum Operation {
   }
 
   private void refuseOtherParameters(S3Request request) {
+    boolean reads = method.equals("GET") || method.equals("HEAD");
     for (String name : request.query().keySet()) {
-      if (!S3Request.isHeader(name) && !parameters.matcher(name).matches()) {
+      boolean taken = S3Request.isHeader(name) || parameters.matcher(name).matches();
+      if (!taken && (!reads || KnownParameters.contains(name))) {
         throw Unsupported.feature(method + " with ?" + name);
       }
     }

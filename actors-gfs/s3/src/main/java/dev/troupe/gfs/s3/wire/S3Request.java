@@ -156,10 +156,11 @@ public record S3Request(
     return header("x-amz-copy-source").map(S3Request::copySource);
   }
 
+  /** Unlike in a request's path, a plus means a space. */
   private static ObjectName copySource(String header) {
     String[] parts = header.split("\\?versionId=", 2);
     Unsupported.refuseVersion(parts.length == 2 ? parts[1] : "");
-    ObjectName source = ObjectName.parse(parts[0]);
+    ObjectName source = ObjectName.parse(parts[0].replace('+', ' '));
     if (source.key().isEmpty()) {
       throw S3Error.INVALID_ARGUMENT.because("x-amz-copy-source has the form bucket/key");
     }

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
 
-/** Refuses the headers of features that the port lacks, so that no client relies on them. */
+/** Refuses requests for features that the port lacks, so that no client relies on them. */
 @InternalApi
 public final class Unsupported {
   private static final Pattern FEATURES =
@@ -13,6 +13,8 @@ public final class Unsupported {
           "content-range|x-amz-(acl|grant-|(copy-source-)?server-side-encryption|tagging$"
               + "|(bucket-)?object-lock-|object-ownership|storage-class|website-|write-offset-"
               + "|rename-|if-match-)");
+
+  private static final Pattern FORM = Pattern.compile("(?i)multipart/form-data");
 
   /** These ask for what the port does anyway. */
   private static final Set<String> DEFAULTS =
@@ -37,6 +39,18 @@ public final class Unsupported {
                 throw feature("the header " + name);
               }
             });
+  }
+
+  /** A browser's preflight and form have no signature of their own, so they come before its check. */
+  public static void refuseBrowserFeatures(S3Request request) {
+    if (request.method().equals("OPTIONS")) {
+      throw feature("CORS; let your own server make the request");
+    } else if (request.method().equals("POST")
+        && request.name().key().isEmpty()
+        && !request.query().containsKey("delete")
+        && FORM.matcher(request.header("content-type").orElse("")).lookingAt()) {
+      throw feature("uploads by a form; use PUT with a presigned URL");
+    }
   }
 
   /** An object's only version is called "null". */

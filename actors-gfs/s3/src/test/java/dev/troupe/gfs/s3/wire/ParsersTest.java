@@ -2,6 +2,7 @@ package dev.troupe.gfs.s3.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.gfs.s3.Generator;
 import java.net.URI;
@@ -11,6 +12,8 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ParsersTest {
 
@@ -30,6 +33,53 @@ class ParsersTest {
           Generator.unlessRefused(
               () -> Operation.of(S3Request.parse("GET", draw.damaged(target), Map.of())));
         });
+  }
+
+  @Test
+  void theSourceOfACopyArrivesUnchangedInBothEncodings() {
+    Generator.forSeeds(
+        300,
+        draw -> {
+          String key = draw.text() + " +?versionId=1";
+          for (String sent : List.of(UriText.encodePath(key), URLEncoder.encode(key, UTF_8))) {
+            Map<String, String> headers = Map.of("x-amz-copy-source", "b/" + sent);
+            assertThat(S3Request.parse("PUT", "/b/c", headers).copySource())
+                .contains(new ObjectName("b", key));
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GET, /b?list-type=2&metadata=true, LIST_OBJECTS_V2",
+    "GET, /b?versions&metadata=true, LIST_VERSIONS",
+    "GET, /b?allow-unordered=true, LIST_OBJECTS",
+    "GET, /?delimiter=/&max-keys=1000, LIST_BUCKETS",
+    "GET, /b/k?v=7, GET_OBJECT",
+    "HEAD, /b/k?v=7, HEAD_OBJECT"
+  })
+  void aReadPassesOverWhatS3DoesNotKnow(String method, String target, Operation operation) {
+    assertThat(Operation.of(S3Request.parse(method, target, Map.of()))).isEqualTo(operation);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GET, /b?policy&metadata=true",
+    "GET, /b?object-lock",
+    "GET, /b?tagging",
+    "GET, /b?start-after=k",
+    "GET, /b?list-type=2&marker=k",
+    "GET, /b/k?acl",
+    "GET, /b/k?attributes",
+    "HEAD, /b/k?uploadId=1",
+    "PUT, /b/k?v=7",
+    "POST, /b?delete&v=7",
+    "DELETE, /b/k?v=7",
+    "DELETE, /b?v=7"
+  })
+  void otherParametersAreRefused(String method, String target) {
+    assertThatThrownBy(() -> Operation.of(S3Request.parse(method, target, Map.of())))
+        .hasMessageStartingWith("Troupe does not implement " + method + " with ?");
   }
 
   @Test
