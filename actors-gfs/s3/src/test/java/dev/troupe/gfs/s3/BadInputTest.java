@@ -7,12 +7,20 @@ import static dev.troupe.gfs.s3.Ports.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.objects.ObjectStore;
+import dev.troupe.gfs.s3.wire.S3Error;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +104,35 @@ class BadInputTest {
     String rest = "\r\nIf-None-Match: *\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
     client.getOutputStream().write((header + rest).getBytes(ISO_8859_1));
     return new String(client.getInputStream().readAllBytes(), ISO_8859_1);
+  }
+
+  /** mc mv takes status 200 for success, whatever follows it, and deletes the source. */
+  @Test
+  void aCopyThatFailsLateHasTheStatusOfItsFailure() throws IOException {
+    ports.put("a", "old");
+    CompletionStage<?> late =
+        CompletableFuture.supplyAsync(
+            () -> {
+              throw S3Error.UNAVAILABLE.because("no master");
+            },
+            CompletableFuture.delayedExecutor(7, TimeUnit.SECONDS));
+    ObjectStore objects = answering(ObjectStore.class, ports.gfs().objects(), "copy", late);
+    Gfs gfs = answering(Gfs.class, ports.gfs(), "objects", objects);
+    S3Settings settings = S3Settings.of(ports.system().settings().config());
+    S3Server port = ports.closing(await(S3Server.bind(ports.system(), settings, 0, () -> gfs)));
+    String rest = "x-amz-copy-source: " + ports.path("a") + "\r\nConnection: close\r\n\r\n";
+
+    assertThat(ports.connect(port.port(), head("PUT", "b") + rest).getInputStream())
+        .asString(ISO_8859_1)
+        .startsWith("HTTP/1.1 503")
+        .contains("no master");
+  }
+
+  private static <T> T answering(Class<T> type, T real, String name, Object answer) {
+    InvocationHandler calls =
+        (self, method, arguments) ->
+            method.getName().equals(name) ? answer : method.invoke(real, arguments);
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
   @Test

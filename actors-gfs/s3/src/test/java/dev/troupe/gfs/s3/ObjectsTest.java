@@ -95,7 +95,8 @@ class ObjectsTest {
     ports.put("a b", "space");
     ports.put("a+b", "plus");
     String source = "x-amz-copy-source: " + ports.path("a+b");
-    String upload = ports.s3.createMultipartUpload(it -> it.bucket(ports.bucket).key("d")).uploadId();
+    String upload =
+        ports.s3.createMultipartUpload(it -> it.bucket(ports.bucket).key("d")).uploadId();
 
     ports.raw("PUT " + ports.path("c"), "", source + "?versionId=null");
     String part = ports.raw("PUT " + ports.path("d?partNumber=1&uploadId=" + upload), "", source);

@@ -15,6 +15,7 @@ final class KnownParameters {
           "cors",
           "delete",
           "encryption",
+          "events", // MinIO's, but mc watch would take a listing for the stream of events
           "intelligent-tiering",
           "inventory",
           "legal-hold",

@@ -41,7 +41,9 @@ public final class Unsupported {
             });
   }
 
-  /** A browser's preflight and form have no signature of their own, so they come before its check. */
+  /**
+   * A browser's preflight and form have no signature of their own, so they come before its check.
+   */
   public static void refuseBrowserFeatures(S3Request request) {
     if (request.method().equals("OPTIONS")) {
       throw feature("CORS; let your own server make the request");
