@@ -3,6 +3,7 @@ package dev.troupe.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.Configuration;
+import dev.troupe.raft.kv.KvCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class StoreRevisionTest {
     n1.heard("n3", WITHOUT_REVISIONS);
     assertThat(n1.get()).isEqualTo(1);
     n1.heard("n3", status(node("n3", 9)));
-    assertThat(node("n1", 9).get()).isEqualTo(3);
+    assertThat(node("n1", 9).get()).isEqualTo(KvCommand.REVISION);
   }
 
   @Test
@@ -50,7 +51,7 @@ class StoreRevisionTest {
     n1.heard("n2", status(node("n2", 0)));
     StoreRevision late = node("n3", 0);
     late.heard("n1", status(n1));
-    assertThat(List.of(n1.get(), late.get())).containsOnly(3);
+    assertThat(List.of(n1.get(), late.get())).containsOnly(KvCommand.REVISION);
   }
 
   private static StoreVersion statusOfRevision2(int used, boolean founding) {
@@ -66,7 +67,7 @@ class StoreRevisionTest {
     n1.heard("n3", statusOfRevision2(2, false));
     assertThat(n1.get()).isEqualTo(2);
     n1.heard("n3", status(node("n3", 9)));
-    assertThat(n1.get()).isEqualTo(3);
+    assertThat(n1.get()).isEqualTo(KvCommand.REVISION);
   }
 
   @Test

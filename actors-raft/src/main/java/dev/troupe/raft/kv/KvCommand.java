@@ -23,10 +23,10 @@ public final class KvCommand {
   /**
    * The revision of the commands that this version applies. Revision 2 has more {@linkplain
    * KvOp#revision operations}, and {@link #REVISED}; revision 3 has more operations, and {@link
-   * #SAME_SLOT}. Propose none of them before all members of the group have it: their states would
-   * differ.
+   * #SAME_SLOT}; revision 4 has {@link #STRICT}. Propose none of them before all members of the
+   * group have it: their states would differ.
    */
-  public static final int REVISION = 3;
+  public static final int REVISION = 4;
 
   /**
    * Any command: keys whose deadline log time has reached are not there for it, also before their
@@ -48,6 +48,9 @@ public final class KvCommand {
    * in the slots of its declared ones, as in Redis Cluster.
    */
   public static final int SAME_SLOT = 1 << 3;
+
+  /** EVAL: the script gets the errors of {@link Missing}, and no keys after a refused SELECT. */
+  @InternalApi public static final int STRICT = 1 << 4;
 
   /** SETBIT: the new bit. */
   static final int ONE = 1;

@@ -30,6 +30,8 @@ final class ScriptCalls {
   private final KvReader one = new KvReader();
   private final Key key = new Key();
   private boolean hasWritten;
+  private boolean strict;
+  private boolean selectRefused;
   private ScriptReach reach; // null: any key
 
   ScriptCalls(Store store, Access access, KvSettings limits, long time, ScriptShare share) {
@@ -44,6 +46,11 @@ final class ScriptCalls {
     reach = keys;
   }
 
+  /** See {@link KvCommand#STRICT}. */
+  void beStrict() {
+    strict = true;
+  }
+
   /** The reply to one command, which has at least a name. */
   byte[] call(List<byte[]> words) {
     try {
@@ -55,16 +62,21 @@ final class ScriptCalls {
     }
   }
 
-  private static byte[] withoutStore(Words c) throws CommandException {
+  private byte[] withoutStore(Words c) throws CommandException {
     if (c.is(0, "ping") && c.count() == 1) {
       return Resp.simple("PONG");
     }
     if ((c.is(0, "ping") || c.is(0, "echo")) && c.count() == 2) {
       return Resp.bulk(c.bytes(1));
     }
+    selectRefused |= strict && c.is(0, "select");
     if (c.is(0, "select") && c.count() == 2) {
       Limits.database(c, 1);
+      selectRefused = false;
       return Resp.OK;
+    }
+    if (strict) {
+      Missing.refuseCommand(c);
     }
     throw new CommandException(
         "ERR Unknown Redis command called from script: '" + c.excerpt(0) + "'");
@@ -93,6 +105,9 @@ final class ScriptCalls {
   }
 
   private void admit(KvSyntax.Form form, Words command) throws CommandException {
+    if (selectRefused) {
+      throw Missing.database();
+    }
     if (!KvSyntax.fits(form.arity(), command.count())) {
       throw new CommandException("ERR Wrong number of args calling Redis command from script");
     }

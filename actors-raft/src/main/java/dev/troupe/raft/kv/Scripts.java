@@ -78,6 +78,9 @@ final class Scripts {
     }
     ScriptCalls calls = new ScriptCalls(store, access(ask, script), limits, time, share);
     int args = FIRST_KEY + (int) ask.number();
+    if (ask.has(KvCommand.STRICT)) {
+      calls.beStrict();
+    }
     if (confined) {
       calls.confineTo(
           new ScriptReach(copies(ask, FIRST_KEY, args), ask.has(KvCommand.SAME_SLOT), load));

@@ -45,6 +45,10 @@ final class ClientCommands {
       arguments(c, 2, "info");
       client.lastCommand = "client|info";
       connection.reply(Resp.bulk(line(client)));
+    } else if (c.is(1, "reply")) {
+      arguments(c, 3, "reply");
+      setReplies(client, c);
+      connection.reply(Resp.OK);
     } else if (c.is(1, "no-evict") || c.is(1, "no-touch")) {
       arguments(c, 3, c.is(1, "no-evict") ? "no-evict" : "no-touch");
       connection.reply(Resp.OK);
@@ -57,6 +61,17 @@ final class ClientCommands {
       throws CommandException {
     if (c.count() != count) {
       throw CommandException.arity("client|" + subcommand);
+    }
+  }
+
+  /** A client would not read a refusal of this, and take each later reply for another's. */
+  private static void setReplies(ClientState client, RespCommand c) throws CommandException {
+    if (c.is(2, "skip")) {
+      client.skipNextReply();
+    } else if (c.is(2, "on") || c.is(2, "off")) {
+      client.switchReplies(c.is(2, "on"));
+    } else {
+      throw CommandException.syntax();
     }
   }
 

@@ -18,6 +18,7 @@ final class ClientState {
   final Set<String> channels = new LinkedHashSet<>(0);
   final long openedNanos;
   final ClientLogin login;
+  final Selection selection = new Selection();
   boolean atSlotsPort;
   int protocol = RESP2;
 
@@ -25,6 +26,9 @@ final class ClientState {
   boolean askedForNodes; // by the command that is being executed
   boolean behindNodes; // the command before it was CLUSTER NODES
   boolean asking;
+  private boolean repliesOff;
+  private boolean skipsNext;
+  private boolean silent; // the command that is being executed gets no reply
   String name = "";
   String libraryName = "";
   String libraryVersion = "";
@@ -58,6 +62,29 @@ final class ClientState {
     session = 0;
     lastSequence = 0;
     window = 1;
+    selection.reset();
+    switchReplies(true);
+  }
+
+  /** CLIENT REPLY ON and OFF, which hold for themselves too. */
+  void switchReplies(boolean on) {
+    repliesOff = !on;
+    silent = !on;
+  }
+
+  /** CLIENT REPLY SKIP, which has no reply either. */
+  void skipNextReply() {
+    skipsNext = true;
+    silent = true;
+  }
+
+  void nextCommand() {
+    silent = repliesOff || skipsNext;
+    skipsNext = false;
+  }
+
+  boolean wantsReply() {
+    return !silent;
   }
 
   /** True for a client of Redis Cluster. Its pooled connections never ask for the map. */

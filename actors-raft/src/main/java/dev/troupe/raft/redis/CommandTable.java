@@ -8,6 +8,7 @@ import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSyntax;
+import dev.troupe.raft.kv.Missing;
 import dev.troupe.raft.kv.Resp;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ final class CommandTable {
   private static final List<CommandSpec> ALL = new ArrayList<>();
   private static final int SIZE = 256; // a power of two, several times the number of commands
   private static final int SAME_SLOT_REVISION = 3;
+  private static final int STRICT_REVISION = 4;
   private static final CommandSpec[] BY_HASH = new CommandSpec[SIZE];
 
   static {
@@ -50,7 +52,7 @@ final class CommandTable {
   private static void connection() {
     immediate("ping", -1, "PONG", ConnectionCommands::ping);
     immediate("echo", 2, "Returns its argument", ConnectionCommands::echo);
-    immediate("select", 2, "Only database 0 exists", ConnectionCommands::select);
+    local("select", 2, "fast", "Only database 0 exists", ConnectionCommands::select);
     local("quit", -1, "no_auth fast", "Closes", ConnectionCommands::quit);
     local("reset", 1, "no_auth fast", "As just connected", ConnectionCommands::reset);
     local("auth", -2, "no_auth fast", "Says the password", ConnectionCommands::auth);
@@ -127,6 +129,7 @@ final class CommandTable {
   /** Executes or queues a command, or adds the error why not. */
   static void execute(RedisConnection connection, RespCommand command) {
     Transaction transaction = connection.transaction();
+    connection.client().nextCommand();
     CommandSpec spec;
     try {
       spec = admitted(connection, command);
@@ -161,6 +164,7 @@ final class CommandTable {
       throw new CommandException("NOAUTH Authentication required.");
     }
     Subscriptions.admit(connection.client(), spec);
+    connection.client().selection.admit(spec, connection.transaction());
     return spec;
   }
 
@@ -169,6 +173,9 @@ final class CommandTable {
     CommandSpec spec = command.count() == 0 ? null : find(command, 0);
     if (spec != null) {
       connection.front().stats.of(spec).rejected.increment();
+      if (spec.name().equals("select")) {
+        connection.client().selection.rejected(command);
+      }
     }
     Transaction transaction = connection.transaction();
     if (spec != null && spec.name().equals("exec") && transaction.isOpen()) {
@@ -212,6 +219,9 @@ final class CommandTable {
     if (op == KvOp.EVAL && front.revision() >= SAME_SLOT_REVISION) {
       KvCommand.addFlag(payload, KvCommand.SAME_SLOT);
     }
+    if (op == KvOp.EVAL && front.revision() >= STRICT_REVISION) {
+      KvCommand.addFlag(payload, KvCommand.STRICT);
+    }
     if (op == KvOp.EVAL && front.isFull()) {
       KvCommand.addFlag(payload, KvCommand.STORE_FULL);
     }
@@ -222,6 +232,7 @@ final class CommandTable {
   static CommandSpec known(RespCommand command) throws CommandException {
     CommandSpec spec = find(command, 0);
     if (spec == null) {
+      Missing.refuseCommand(command);
       throw new CommandException(unknown(command));
     }
     if (!spec.fits(command.count())) {

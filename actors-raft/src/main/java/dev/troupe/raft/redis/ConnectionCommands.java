@@ -2,7 +2,6 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.raft.kv.CommandException;
-import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Resp;
 import java.util.List;
 
@@ -24,9 +23,9 @@ final class ConnectionCommands {
     return Resp.bulk(c.bytes(1));
   }
 
-  static byte[] select(RespCommand c) throws CommandException {
-    Limits.database(c, 1);
-    return Resp.OK;
+  static void select(RedisConnection connection, RespCommand c) throws CommandException {
+    connection.client().selection.select(c, false);
+    connection.reply(Resp.OK);
   }
 
   static void quit(RedisConnection connection, RespCommand c) {

@@ -42,6 +42,7 @@ final class Pipeline {
     }
   }
 
+  private static final byte[] NO_REPLY = {};
   private static final int LEAST_ESTIMATE = 64;
   private static final long NOT_WAITING = Long.MIN_VALUE;
 
@@ -224,6 +225,7 @@ final class Pipeline {
       if (item instanceof Request request) {
         forget(request);
         request.answered(error, 0);
+        broken |= request.isSilent();
         commandBytes += error.length;
         owed.add(new Ready(error));
       } else {
@@ -242,7 +244,10 @@ final class Pipeline {
     }
   }
 
-  /** The next reply, in order; null if it is not there yet, or never will be. */
+  /**
+   * The next reply, in order; null if it is not there yet, or never will be. A silent request has
+   * an empty one, and its failure ends the connection, since nothing else would tell the client.
+   */
   byte[] poll() {
     Owed head = owed.peek();
     if (broken) {
@@ -258,14 +263,15 @@ final class Pipeline {
       return ready.reply();
     }
     RedisCall call = (RedisCall) head;
-    byte[] reply = call.failure() == null ? take(call) : takeFailure(call);
+    boolean silent = call.request().isSilent();
+    byte[] reply = call.failure() == null ? take(call) : silent ? null : takeFailure(call);
     if (reply == null) {
       broken = true;
       return null;
     }
     owed.remove();
     call.request().answered(reply, settings.requestTimeout().toNanos() - call.timeLeft(0));
-    return reply;
+    return silent ? NO_REPLY : reply;
   }
 
   /** True if a write's outcome is not known and the connection must be closed for it. */

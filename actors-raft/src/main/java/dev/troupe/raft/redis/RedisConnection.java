@@ -86,13 +86,18 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
 
   /** Adds a reply in the place of the command that is being executed. */
   void reply(byte[] resp3) {
-    pipeline.add(client.isResp2() ? Resp2.of(resp3) : resp3);
+    if (client.wantsReply()) {
+      pipeline.add(client.isResp2() ? Resp2.of(resp3) : resp3);
+    }
   }
 
   /** Sends the command that is being executed to the group. */
   void request(Request request) {
     if (client.isResp2()) {
       request.answerInResp2();
+    }
+    if (!client.wantsReply()) {
+      request.silence();
     }
     request.countIn(executing);
     pipeline.add(request);
@@ -199,8 +204,10 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   private void writeReplies() {
     byte[] reply = null;
     while (context.channel().isWritable() && (reply = pipeline.poll()) != null) {
-      front.stats.written(reply);
-      writer.write(reply);
+      if (reply.length > 0) {
+        front.stats.written(reply);
+        writer.write(reply);
+      }
     }
     writer.end();
     if (pipeline.isBroken()) {

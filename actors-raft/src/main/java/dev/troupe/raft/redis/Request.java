@@ -38,6 +38,7 @@ final class Request implements Pipeline.Item {
   private final Rendering rendering;
   private IntPredicate slots = slot -> true;
   private boolean resp2;
+  private boolean silent;
   private Stats.OfCommand stats;
 
   private Request(
@@ -155,6 +156,15 @@ final class Request implements Pipeline.Item {
   /** Has its reply in version 2 of the protocol; to be said before it is submitted. */
   void answerInResp2() {
     resp2 = true;
+  }
+
+  /** Its client reads no reply; to be said before it is submitted. */
+  void silence() {
+    silent = true;
+  }
+
+  boolean isSilent() {
+    return silent;
   }
 
   /** The client's reply, made of the group's. */

@@ -245,7 +245,8 @@ final class RespDecoder {
   }
 
   private void refuse(String key, int limit) {
-    command.refuse("ERR the command is over the limit troupe.kv." + key + " = " + limit);
+    // Not ERR, which phpredis turns into a false that Laravel's sessions ignore.
+    command.refuse("TOOLARGE the command is over the limit troupe.kv." + key + " = " + limit);
   }
 
   private boolean keepArgument() throws ProtocolException {

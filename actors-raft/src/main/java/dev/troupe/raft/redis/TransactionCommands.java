@@ -93,6 +93,9 @@ final class TransactionCommands {
         transaction.queue(immediate.reply(c));
       } else if (spec.name().equals("cluster") && !SlotCommands.handles(c)) {
         transaction.queue(ClusterCommands.answer(connection, c));
+      } else if (spec.name().equals("select")) {
+        connection.client().selection.select(c, true);
+        transaction.queue(Resp.OK);
       } else if (spec.name().equals("unwatch")) {
         transaction.queue(Resp.OK); // EXEC ends all watching anyway
       } else {

@@ -80,7 +80,7 @@ class BadInputTest {
     try (RawClient client = redis.connect()) {
       client.send(RawClient.encode("SET", "a", "x".repeat((1 << 20) + 1)));
       assertThat(client.reply())
-          .isEqualTo("-ERR the command is over the limit troupe.kv.max-value-bytes = 1048576");
+          .isEqualTo("-TOOLARGE the command is over the limit troupe.kv.max-value-bytes = 1048576");
       client.send(RawClient.encode("APPEND", "a", "x".repeat(1 << 20)));
       assertThat(client.reply()).contains("troupe.kv.max-value-bytes");
       client.send(RawClient.encode("SET", "x".repeat(65_537), "1"));
@@ -116,7 +116,7 @@ class BadInputTest {
     try (RawClient client = redis.connect()) {
       client.send(RawClient.encode("NONE", payload) + RawClient.encode("GET", "a", payload));
       client.send(RawClient.encode("SET", "b", payload.repeat(40_000), payload));
-      assertThat(client.replies(3)).allMatch(reply -> reply.startsWith("-ERR"));
+      assertThat(client.replies(3)).allMatch(reply -> reply.startsWith("-"));
       assertThat(client.ask("GET a")).isEqualTo("1");
     }
   }

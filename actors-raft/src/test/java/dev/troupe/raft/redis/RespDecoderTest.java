@@ -78,9 +78,9 @@ class RespDecoderTest {
       List.of(
           List.of("SET", "key", "\r\n$-1\r\n*"),
           List.of("get", "key"),
-          List.of("ERR the command is over the limit troupe.kv.max-value-bytes = 1000"),
+          List.of("TOOLARGE the command is over the limit troupe.kv.max-value-bytes = 1000"),
           List.of(""),
-          List.of("ERR the command is over the limit troupe.kv.max-arguments = 10"),
+          List.of("TOOLARGE the command is over the limit troupe.kv.max-arguments = 10"),
           List.of("echo", "a b", "c d"),
           List.of("PING"));
 
@@ -135,7 +135,7 @@ class RespDecoderTest {
     }
     assertThat(decode("\r\n" + RawClient.encode("PING")))
         .containsExactly(
-            List.of("ERR the command is over the limit troupe.kv.max-value-bytes = 1000"),
+            List.of("TOOLARGE the command is over the limit troupe.kv.max-value-bytes = 1000"),
             List.of("PING"));
   }
 
@@ -143,7 +143,7 @@ class RespDecoderTest {
   void aCommandIsLimitedAsAWhole() throws ProtocolException {
     assertThat(decode(RawClient.encode("MSET", "a", "x".repeat(800), "b", "x".repeat(800))))
         .containsExactly(
-            List.of("ERR the command is over the limit troupe.kv.max-command-bytes = 1200"));
+            List.of("TOOLARGE the command is over the limit troupe.kv.max-command-bytes = 1200"));
   }
 
   @ParameterizedTest

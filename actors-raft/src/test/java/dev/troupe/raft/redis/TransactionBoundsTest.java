@@ -106,17 +106,19 @@ class TransactionBoundsTest {
       for (String large : List.of("SET a " + "x".repeat(21), "GET 12345678901")) {
         client.commands("MULTI", "SET b 1", large, "EXEC", "GET b");
         List<String> replies = client.replies(5);
-        assertThat(replies.get(2)).matches("-ERR the (key|command) is over the limit troupe.kv.*");
+        assertThat(replies.get(2))
+            .matches("-(ERR the key|TOOLARGE the command) is over the limit troupe.kv.*");
         assertThat(replies.get(3)).isEqualTo(ABORTED);
         assertThat(replies.get(4)).isEqualTo("nil");
       }
       for (String key : List.of("12345678901", "x".repeat(21))) {
-        assertThat(client.ask("WATCH a " + key)).matches("-ERR the (key|command) is over.*");
+        assertThat(client.ask("WATCH a " + key))
+            .matches("-(ERR the key|TOOLARGE the command) is over.*");
         assertThat(client.commands("MULTI", "SET b 1", "EXEC").replies(3))
             .last()
             .isEqualTo("-EXECABORT Transaction discarded because a WATCH before it failed.");
       }
-      assertThat(client.ask("SET a " + "x".repeat(21))).startsWith("-ERR the command is over");
+      assertThat(client.ask("SET a " + "x".repeat(21))).startsWith("-TOOLARGE the command is over");
       assertThat(client.commands("MULTI", "SET b 1", "EXEC").replies(3)).last().isEqualTo("[+OK]");
     }
   }

@@ -65,7 +65,7 @@ class TransactionTest {
             + " -ERR value is not an integer or out of range, -ERR syntax error,"
             + " -ERR invalid expire time in 'setex' command,"
             + " -ERR wrong number of arguments for 'mset' command, b]",
-        "MULTI, PING, ECHO x, GET a, SELECT 0, UNWATCH, SELECT x, PING a, MGET a b, EXEC"
+        "MULTI, PING, ECHO x, GET a, SELECT 0, UNWATCH, WAIT x 0, PING a, MGET a b, EXEC"
             + " > +OK | +QUEUED | +QUEUED | +QUEUED | +QUEUED | +QUEUED | +QUEUED | +QUEUED"
             + " | +QUEUED | [+PONG, x, nil, +OK, +OK,"
             + " -ERR value is not an integer or out of range, a, [nil, nil]]",

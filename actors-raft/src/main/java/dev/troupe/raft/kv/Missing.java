@@ -1,0 +1,56 @@
+package dev.troupe.raft.kv;
+
+import java.util.Locale;
+import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Refuses what Redis has and the store lacks. The errors have codes of their own, because phpredis
+ * turns {@code ERR} into a plain false, which Laravel takes for a miss or ignores.
+ *
+ * <p>Scripts see these errors, so a change needs a new {@link KvCommand#REVISION}.
+ */
+@InternalApi
+public final class Missing {
+
+  /** Only commands on data: clients try the others, and fall back on "ERR unknown command". */
+  private static final Set<String> COMMANDS =
+      Set.of(
+          """
+          hdel hexists hget hgetall hincrby hincrbyfloat hkeys hlen hmget hmset hrandfield hscan
+          hset hsetnx hstrlen hvals
+          blmove blmpop blpop brpop brpoplpush lindex linsert llen lmove lmpop lpop lpos lpush
+          lpushx lrange lrem lset ltrim rpop rpoplpush rpush rpushx
+          sadd scard sdiff sdiffstore sinter sintercard sinterstore sismember smembers smismember
+          smove spop srandmember srem sscan sunion sunionstore
+          bzmpop bzpopmax bzpopmin zadd zcard zcount zdiff zdiffstore zincrby zinter zintercard
+          zinterstore zlexcount zmpop zmscore zpopmax zpopmin zrandmember zrange zrangebylex
+          zrangebyscore zrangestore zrank zrem zremrangebylex zremrangebyrank zremrangebyscore
+          zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion zunionstore
+          xack xadd xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup
+          xrevrange xsetid xtrim
+          geoadd geodist geohash geopos georadius georadius_ro georadiusbymember
+          georadiusbymember_ro geosearch geosearchstore
+          bitcount bitfield bitfield_ro bitop bitpos pfadd pfcount pfmerge
+          fcall fcall_ro migrate publish sort sort_ro spublish swapdb"""
+              .split("\\s+"));
+
+  private Missing() {}
+
+  /** Throws if argument 0 names a command on data that only Redis has. */
+  public static void refuseCommand(Words c) throws CommandException {
+    if (COMMANDS.contains(c.excerpt(0).toLowerCase(Locale.ROOT))) {
+      throw CommandException.refusal(
+          "UNSUPPORTED unknown command '"
+              + c.excerpt(0)
+              + "': the store has only strings in one database, and no messages");
+    }
+  }
+
+  /** For a command on keys behind a refused SELECT. */
+  public static CommandException database() {
+    return CommandException.refusal(
+        "NODB a SELECT was refused, since the store has only database 0. Use that one, with a"
+            + " prefix for your keys; FLUSHDB there deletes the keys of all clients");
+  }
+}
