@@ -21,7 +21,7 @@ final class LocalTimes {
               .anyMatch(MODIFIER.asMatchPredicate())) {
         throw new PgError(
             "0A000",
-            "the engine's time zone is UTC, not the login's "
+            "the engine's time zone is UTC, not the session's "
                 + zone
                 + "; replace 'localtime' or 'utc' by an offset such as '+05:30', or SET TIME ZONE 'UTC'");
       }

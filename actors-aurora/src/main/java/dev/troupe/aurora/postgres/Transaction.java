@@ -29,6 +29,9 @@ final class Transaction {
 
   private State state = State.IDLE;
 
+  /** Whether the client's BEGIN is under way. */
+  private boolean beginning;
+
   /** Null where the session's default counts. */
   private Boolean readOnly;
 
@@ -56,6 +59,11 @@ final class Transaction {
       throw new PgError(
           "25P02",
           "current transaction is aborted, commands ignored until end of transaction block");
+    }
+    if (command instanceof Command.Sql
+        || command instanceof Command.Copy
+        || command instanceof Command.CopyQuery) {
+      variables.requireAsAsked();
     }
   }
 
@@ -131,9 +139,11 @@ final class Transaction {
     } else if (state == State.IMPLICIT) {
       state = State.EXPLICIT;
     } else {
+      beginning = true;
       call(
           begin.sql(),
           () -> {
+            beginning = false;
             state = State.EXPLICIT;
             setReadOnly(begin.readOnly());
           });
@@ -193,6 +203,12 @@ final class Transaction {
     } else if (state == State.EXPLICIT) {
       state = State.FAILED;
     }
+    // psql goes on after a failed BEGIN, and each statement would commit by itself. A driver does
+    // not, and would never send the ROLLBACK.
+    if (beginning && variables.driver() == Driver.PSQL) {
+      state = State.FAILED;
+    }
+    beginning = false;
   }
 
   private void rollBack() {

@@ -159,7 +159,7 @@ final class Translation {
     in.take("SESSION");
     String name = name();
     in.takeAny("TO", "=");
-    if (in.take("DEFAULT")) {
+    if (in.take("DEFAULT") || (name.equals("role") && in.take("NONE"))) {
       return ended(new Command.SetVariable(name, null, "SET"));
     }
     StringBuilder value = new StringBuilder(word());
@@ -174,6 +174,10 @@ final class Translation {
       return "timezone";
     } else if (in.take("TRANSACTION", "ISOLATION", "LEVEL")) {
       return "transaction_isolation";
+    } else if (in.take("SESSION", "AUTHORIZATION") || in.take("AUTHORIZATION")) {
+      return "session_authorization";
+    } else if (in.take("SCHEMA")) {
+      return "search_path";
     }
     return in.take("NAMES") ? "client_encoding" : word().toLowerCase(Locale.ROOT);
   }
@@ -187,6 +191,9 @@ final class Translation {
   private Command create() {
     in.takeAny("UNIQUE", "TEMP", "TEMPORARY", "VIRTUAL");
     String tag = "CREATE " + keyword();
+    if (tag.equals("CREATE DATABASE") || tag.equals("CREATE SCHEMA")) {
+      throw refusalOfNamespace(tag);
+    }
     for (; tag.equals("CREATE TABLE") && !in.atEnd(); in.skip()) {
       int at = in.start();
       if (in.take("WITH", "(", "fillfactor", "=")) {
@@ -197,6 +204,19 @@ final class Translation {
       }
     }
     return asItIs(Kind.WRITE, tag);
+  }
+
+  /** It ends the connection: a script would go on in the only database, and take it for its own. */
+  private PgError refusalOfNamespace(String tag) {
+    in.take("IF", "NOT", "EXISTS");
+    if (tag.equals("CREATE SCHEMA") && word().equalsIgnoreCase("public")) {
+      return new PgError("42P06", "schema \"public\" already exists");
+    }
+    return PgError.fatal(
+        "0A000",
+        tag
+            + " is not supported: every database's name reaches the same tables, in the schema"
+            + " public; keep applications apart by their tables' names, or in separate clusters");
   }
 
   private Command drop() {

@@ -27,6 +27,7 @@ final class Variables {
       Pattern.compile(
           "(lock|transaction|idle_.*)_timeout|jit|geqo|.*work_mem|synchronous_commit|plan_cache_mode|(enable|tcp|log)_.*");
 
+  private static final String TRUE = "on|true|yes|1";
   private static final String TIMEOUT = "statement_timeout";
   private static final Pattern UTC =
       Pattern.compile(
@@ -53,7 +54,7 @@ final class Variables {
             new Variable("transaction_isolation", "serializable", false, null),
             new Variable("standard_conforming_strings", "on", true, "on"),
             new Variable("client_encoding", "UTF8", true, "'?(UTF-?8|UNICODE|SQL_ASCII)'?"),
-            new Variable(READ_ONLY, "off", true, "on|off"),
+            new Variable(READ_ONLY, "off", true, TRUE + "|off|false|no|0"),
             new Variable(
                 ISOLATION,
                 "serializable",
@@ -74,6 +75,7 @@ final class Variables {
   }
 
   private final Map<String, String> values = new HashMap<>();
+  private final RefusedSettings refused = new RefusedSettings();
   private final Replies replies;
 
   /** What the client chose when it connected, and what RESET returns to. */
@@ -118,7 +120,7 @@ final class Variables {
         : values.getOrDefault(name, initial);
   }
 
-  /** The zone that the login has asked for, unless it is the engine's. */
+  /** The zone that the client has asked for, unless it is the engine's. */
   Optional<String> foreignZone() {
     return Optional.ofNullable(values.get(ZONE)).filter(it -> !UTC.matcher(it).matches());
   }
@@ -133,8 +135,32 @@ final class Variables {
   }
 
   void set(Command.SetVariable set) {
+    if (set.name() == null) {
+      refused.clear();
+    } else if (refused.remove(set.name())
+        && set.value() == null
+        && !KNOWN.containsKey(set.name())) {
+      return;
+    }
+    try {
+      apply(set);
+    } catch (PgError error) {
+      if (set.value() != null) {
+        refused.add(set.name());
+      }
+      throw error;
+    }
+  }
+
+  /** Throws while the client may believe in a setting that does not hold. */
+  void requireAsAsked() {
+    refused.requireNone();
+  }
+
+  private void apply(Command.SetVariable set) {
     // A login may name any zone, because pgjdbc sends its JVM's unasked.
     if (ZONE.equals(set.name()) && set.value() != null && !UTC.matcher(set.value()).matches()) {
+      values.put(ZONE, checked(known(ZONE), set.value())); // for a client that goes on
       throw new PgError("22023", "the engine's time zone is UTC, and cannot be changed");
     }
     for (String name : set.name() == null ? List.copyOf(values.keySet()) : List.of(set.name())) {
@@ -197,6 +223,9 @@ final class Variables {
           "22023",
           "parameter \"%s\" takes up to %s characters that match %s"
               .formatted(variable.name(), MAX_LENGTH, variable.allowed()));
+    }
+    if (variable.name().equals(READ_ONLY)) {
+      return value.matches("(?i)" + TRUE) ? "on" : "off";
     }
     // Drivers compare these two with what they expect.
     return List.of("client_encoding", "DateStyle").contains(variable.name())

@@ -31,6 +31,9 @@ public final class EchoAurora implements Aurora {
   public final List<String> calls = new CopyOnWriteArrayList<>();
   public final AtomicInteger open = new AtomicInteger();
 
+  /** A statement that fails although it does not say so. */
+  public volatile String failing;
+
   @Override
   public SqlSession session() {
     return new Session("");
@@ -65,7 +68,7 @@ public final class EchoAurora implements Aurora {
     public CompletionStage<SqlResult> execute(String sql, List<?> arguments) {
       waiting = new CompletableFuture<>();
       calls.add(prefix + sql);
-      if (sql.contains("fail")) {
+      if (sql.contains("fail") || sql.equals(failing)) {
         return failedFuture(new SqlException(SqlException.Reason.SQL, 2067, "failed"));
       } else if (sql.contains("wait")) {
         return waiting;

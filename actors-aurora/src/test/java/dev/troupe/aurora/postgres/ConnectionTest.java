@@ -76,6 +76,17 @@ class ConnectionTest {
   }
 
   @Test
+  void behindItsFailedBeginPsqlCommitsNothing() {
+    aurora.failing = "BEGIN IMMEDIATE";
+    Frames psql = new Frames().add('\0', Startup.VERSION_3, "application_name", "psql", "");
+
+    assertThat(answers(psql.query("BEGIN IMMEDIATE").query("DELETE 1").query("COMMIT")))
+        .isEqualTo("E:23505 Z:E E:25P02 Z:E C:ROLLBACK Z:I");
+    assertThat(aurora.calls).containsExactly("BEGIN IMMEDIATE");
+    assertThat(answers(Frames.login().query("BEGIN IMMEDIATE"))).isEqualTo("E:23505 Z:I");
+  }
+
+  @Test
   void aPortalGivesItsRowsInPartsAndEndsWithItsTransaction() {
     Frames frames = Frames.login().bind("SELECT $1, $2, $3", "a", "b", "c");
     frames.add('D', 'P', "").add('H').add('E', "", 2).add('H').add('E', "", 2).sync();

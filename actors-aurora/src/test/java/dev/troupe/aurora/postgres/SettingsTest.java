@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
@@ -94,6 +95,58 @@ class SettingsTest {
       sql.execute("SET search_path = \"$user\", public; SET client_min_messages = error; COMMIT");
 
       assertThat((Throwable) sql.getWarnings()).isNull();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          SET search_path = tenant              | SET search_path = public
+          SET SCHEMA 'tenant'                   | RESET search_path
+          SET ROLE reader                       | SET ROLE NONE
+          SET SESSION AUTHORIZATION reader      | RESET SESSION AUTHORIZATION
+          SET transaction_read_only = on        | RESET transaction_read_only
+          SET standard_conforming_strings = off | RESET ALL
+          """)
+  void nothingRunsBehindARefusedSettingUntilItIsTakenBack(String set, String back)
+      throws SQLException {
+    try (Connection db = connect(port, "db");
+        Statement sql = db.createStatement()) {
+      assertThatThrownBy(() -> sql.execute(set)).isInstanceOf(SQLException.class);
+      assertState("55000", () -> sql.execute("DELETE FROM child"));
+      assertState("55000", () -> sql.execute("SELECT * FROM child"));
+      sql.execute(back);
+
+      assertThat(value(sql, "SELECT count(*) FROM child")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void otherRefusedSettingsStopOnlyWhatDependsOnThem() throws SQLException {
+    try (Connection db = connect(port, "db");
+        Statement sql = db.createStatement()) {
+      sql.execute("SET TIME ZONE 'UTC'; SET default_transaction_read_only = true");
+      assertState("42704", () -> sql.execute("SET lock_timeout = 0"));
+      assertState("22023", () -> sql.execute("SET TIME ZONE 'Asia/Tokyo'"));
+
+      assertState("0A000", () -> sql.execute("SELECT time('12:00', 'localtime')"));
+      assertState("25006", () -> sql.execute("DELETE FROM child"));
+      assertThat(value(sql, "SELECT count(*) FROM child")).isEqualTo("1");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CREATE DATABASE test", "CREATE SCHEMA IF NOT EXISTS tenant"})
+  void aScriptEndsWhereItAsksForTablesOfItsOwn(String create) throws SQLException {
+    try (Connection db = connect(port, "db");
+        Statement sql = db.createStatement()) {
+      assertState("42P06", () -> sql.execute("CREATE SCHEMA public"));
+      assertThatThrownBy(() -> sql.execute(create)).hasMessageContaining("the same tables");
+
+      assertThat(db.isValid(60)).isFalse();
     }
   }
 
