@@ -55,12 +55,12 @@ class OverlookedRefusalsTest {
     try (RawClient owner = redis.connect();
         RawClient client = redis.connect()) {
       owner.ask("SET k kept");
-      for (String command : commands.split("; ")) {
+      for (String command : commands.split("; ", -1)) {
         client.send(
             command.contains("'") ? RawClient.encode(command.split(" ")) : command + "\r\n");
       }
 
-      for (String start : replies.split(" ")) {
+      for (String start : replies.split(" ", -1)) {
         assertThat(client.reply()).startsWith(start);
       }
       assertThat(client.ask("ECHO end")).isEqualTo("end");
