@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,6 +127,20 @@ class DayAfterDayTest {
         .hasMessageContaining("must be string, int");
     assertThatThrownBy(() -> convert("n/1", "x", "output.types-like=" + input("n/1")))
         .hasMessageContaining("only Parquet and Avro");
+  }
+
+  @Test
+  void typesThatRestOnOneDaysValuesAreWarnedOf() throws Exception {
+    Path input = input("id,n,zip,city,total/1,2,01067,Rome,1.5/2,n.a.,10115,Oslo,2/3,4,10115,7,3");
+    Map<String, String> parameters = map("output.kind=parquet", "output.type.zip=string");
+    List<String> warnings = new ArrayList<>();
+    try (JobLoader loader = JobLoader.of(getClass().getClassLoader()).warningsTo(warnings::add)) {
+      LocalRunner.toEnd(
+          new Convert(), List.of(input.toString()), input + "-out", parameters, loader);
+    }
+
+    assertThat(warnings).hasSize(2);
+    assertThat(String.join("\n", warnings)).contains("types to id (Long);", "values: n ('n.a.');");
   }
 
   @Test

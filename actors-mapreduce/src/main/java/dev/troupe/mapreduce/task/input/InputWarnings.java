@@ -15,6 +15,7 @@ public final class InputWarnings {
   static final String REPEATED_HEADERS = "rows that repeat the header";
 
   private static final String INFERRED = "typed by their values: ";
+  private static final String STRINGS = "strings because of: ";
   private static final String BINARY = "binary file read as text: ";
 
   /** A counter's name is short. */
@@ -34,8 +35,18 @@ public final class InputWarnings {
 
   /** The counter that names the columns whose types another day's values may change. */
   public static String inferred(String columns) {
-    return INFERRED
-        + (columns.length() <= LONGEST_PATH ? columns : columns.substring(0, LONGEST_PATH) + "...");
+    return INFERRED + shortened(columns);
+  }
+
+  /** The counter that names the columns which single values have made strings. */
+  public static String strings(String columns) {
+    return STRINGS + shortened(columns);
+  }
+
+  private static String shortened(String columns) {
+    return columns.length() <= LONGEST_PATH
+        ? columns
+        : columns.substring(0, columns.offsetByCodePoints(LONGEST_PATH, -1)) + "...";
   }
 
   /** Whether the counter is one of these, which have a limit of their own. */
@@ -88,14 +99,20 @@ public final class InputWarnings {
       warnings.add(
           "rows that repeat the header were read as data; -D csv.header=true ends this warning");
     }
-    counters.keySet().stream()
-        .filter(name -> name.startsWith(INFERRED))
-        .forEach(
-            name ->
-                warnings.add(
-                    "other values may give other types to "
-                        + name.substring(INFERRED.length())
-                        + "; --type NAME=TYPE or --like TABLE keeps them the same from run to run"));
+    for (String name : counters.keySet()) {
+      if (name.startsWith(INFERRED)) {
+        warnings.add(
+            "other values may give other types to "
+                + name.substring(INFERRED.length())
+                + "; --type NAME=TYPE or --like TABLE keeps them the same from run to run");
+      } else if (name.startsWith(STRINGS)) {
+        warnings.add(
+            "these columns become strings because of such values: "
+                + name.substring(STRINGS.length())
+                + "; -D csv.null, input.decimal or input.date-format says what they mean, and"
+                + " --type NAME=string ends this warning");
+      }
+    }
     return warnings;
   }
 }

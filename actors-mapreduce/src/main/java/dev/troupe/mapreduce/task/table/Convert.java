@@ -17,17 +17,14 @@ import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.SideFiles;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.FileColumns.Source;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -135,6 +132,7 @@ public final class Convert implements Chain {
   static final class FindColumns implements Job, Mapper<Long, AnyRow, Nothing, String> {
     private Column found = TypeInference.NO_COLUMNS;
     private Source source = Source.HEADER;
+    private final OddValues odd = new OddValues();
 
     @Override
     public void define(JobBuilder job) {
@@ -144,7 +142,9 @@ public final class Convert implements Chain {
 
     @Override
     public void map(Long position, AnyRow row, Context<Nothing, String> context) {
-      found = TypeInference.merge(found, row.type());
+      Column type = row.type();
+      found = TypeInference.merge(found, type);
+      odd.add(row, type);
       if (position != Rows.HEADER_ALONE && !row.sources().isEmpty()) {
         source =
             switch (row.sources().get(0).syntax) {
@@ -157,7 +157,8 @@ public final class Convert implements Chain {
 
     @Override
     public void end(Context<Nothing, String> context) {
-      context.emit(Nothing.NOTHING, new FileColumns(found, context.file(), source).toJson());
+      context.emit(
+          Nothing.NOTHING, new FileColumns(found, context.file(), source, odd.found()).toJson());
     }
   }
 
@@ -205,23 +206,15 @@ public final class Convert implements Chain {
         throw new InvalidJobException("the input has no header and no row, so it has no columns");
       }
       List<String> modelled = ColumnNames.of(model.children());
-      String unsettled =
+      List<Column> open =
           row.children().stream()
-              .filter(column -> found.isInferred(column.name()) && mayChange(column))
               .filter(column -> !modelled.contains(column.name()) && !chosen.covers(column.name()))
-              .map(column -> column.name() + " (" + column.typeName() + ")")
-              .collect(Collectors.joining(", "));
-      if (!unsettled.isEmpty() && parameters.asMap().containsKey(STORES_TYPES)) {
-        context.count(InputWarnings.inferred(unsettled), 1);
-      }
+              .toList();
+      found
+          .warnings(open, parameters.asMap().containsKey(STORES_TYPES))
+          .forEach(counter -> context.count(counter, 1));
       context.emit(
           PlainText.json(TypeInference.settled(chosen.applyTo(row)).toPlain()), Nothing.NOTHING);
-    }
-
-    /** Whole numbers may get fractions on another day, and a column without values any type. */
-    private static boolean mayChange(Column column) {
-      return EnumSet.of(Kind.LONG, Kind.DOUBLE, Kind.UNKNOWN).contains(column.kind())
-          || column.children().stream().anyMatch(MergeColumns::mayChange);
     }
   }
 

@@ -3,14 +3,17 @@ package dev.troupe.mapreduce.task.table;
 import dev.troupe.mapreduce.api.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The columns of one file, as they travel between the tasks of {@link Convert}.
  *
  * @param row a record of the file's columns, and of its folders'
+ * @param odd see {@link OddValues}
  */
-record FileColumns(Column row, String path, Source source) {
+record FileColumns(Column row, String path, Source source, Map<String, String> odd) {
 
   /** Where the types come from. */
   enum Source {
@@ -26,18 +29,22 @@ record FileColumns(Column row, String path, Source source) {
   /** The row comes first, so that a worker of 60466c04 reads it as a {@link Column}. */
   String toJson() {
     List<Object> plain = new ArrayList<>(row.toPlain());
-    plain.addAll(List.of(path, source.name()));
+    plain.addAll(List.of(path, source.name(), odd));
     return PlainText.json(plain);
   }
 
   static FileColumns parse(String text) {
     JsonValue json = JsonValue.parse(text);
-    return json.get(PATH_AT).isNull()
-        ? new FileColumns(Column.parse(json), "", Source.DECLARED)
-        : new FileColumns(
-            Column.parse(json),
-            json.get(PATH_AT).asString(),
-            Source.valueOf(json.get(PATH_AT + 1).asString()));
+    if (json.get(PATH_AT).isNull()) {
+      return new FileColumns(Column.parse(json), "", Source.DECLARED, Map.of());
+    }
+    Map<String, String> odd = new TreeMap<>();
+    json.get(PATH_AT + 2).asMap().forEach((name, value) -> odd.put(name, value.asString()));
+    return new FileColumns(
+        Column.parse(json),
+        json.get(PATH_AT).asString(),
+        Source.valueOf(json.get(PATH_AT + 1).asString()),
+        odd);
   }
 
   /** Those that do not stand in the names of its folders. */

@@ -1,12 +1,18 @@
 package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.FileColumns.Source;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Merges the columns of a table's files, and refuses a file that is no part of that table. */
 final class TableColumns {
@@ -17,6 +23,7 @@ final class TableColumns {
   private final boolean doubtsHeaders;
   private final List<Group> groups = new ArrayList<>();
   private final Set<String> inferred = new HashSet<>();
+  private final Map<String, String> odd = new HashMap<>();
   private Column ofRows = TypeInference.NO_COLUMNS;
   private Column ofHeaders = TypeInference.NO_COLUMNS;
 
@@ -32,6 +39,7 @@ final class TableColumns {
       ofHeaders = TypeInference.merge(ofHeaders, file.row());
       return;
     }
+    file.odd().forEach(odd::putIfAbsent);
     ofRows = TypeInference.merge(ofRows, file.row());
     if (!file.path().isEmpty() && !file.own().isEmpty()) {
       connect(file);
@@ -69,8 +77,31 @@ final class TableColumns {
     return ofRows.children().isEmpty() ? ofHeaders : ofRows;
   }
 
-  /** Whether some file has values in this column, but no type for it. */
-  boolean isInferred(String name) {
-    return inferred.contains(name);
+  /** The counters that warn of these columns, whose types nobody has chosen. */
+  List<String> warnings(List<Column> open, boolean storesTypes) {
+    String changing =
+        open.stream()
+            .filter(column -> storesTypes && inferred.contains(column.name()) && mayChange(column))
+            .map(column -> column.name() + " (" + column.typeName() + ")")
+            .collect(Collectors.joining(", "));
+    String strings =
+        open.stream()
+            .filter(column -> odd.containsKey(column.name()))
+            .map(column -> column.name() + " ('" + odd.get(column.name()) + "')")
+            .collect(Collectors.joining(", "));
+    List<String> counters = new ArrayList<>();
+    if (!changing.isEmpty()) {
+      counters.add(InputWarnings.inferred(changing));
+    }
+    if (!strings.isEmpty()) {
+      counters.add(InputWarnings.strings(strings));
+    }
+    return counters;
+  }
+
+  /** Whole numbers may get fractions on another day, and a column without values any type. */
+  private static boolean mayChange(Column column) {
+    return EnumSet.of(Kind.LONG, Kind.DOUBLE, Kind.UNKNOWN).contains(column.kind())
+        || column.children().stream().anyMatch(TableColumns::mayChange);
   }
 }
