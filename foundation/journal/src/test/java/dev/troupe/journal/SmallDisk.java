@@ -76,18 +76,21 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** Returns what went wrong, or nothing. */
-  private static String run(String... command) throws Exception {
+  private static String run(String... command) {
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       String said = new String(process.getInputStream().readAllBytes());
       return process.waitFor() == 0 ? "" : said.isEmpty() ? "exit code not 0" : said;
     } catch (IOException e) {
       return e.getMessage();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return "interrupted";
     }
   }
 
   @Override
-  public void close() throws Exception {
+  public void close() {
     run("umount", path.toString());
   }
 }
