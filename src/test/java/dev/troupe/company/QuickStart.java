@@ -122,13 +122,18 @@ public final class QuickStart {
       Path path = Path.of(entry).toAbsolutePath();
       if (Files.isRegularFile(path)) {
         jars.add(path);
-      } else if (Files.isDirectory(path) && path.endsWith("classes")) {
+      } else if (Files.isDirectory(path) && !isOfTests(path)) {
         // Several modules lie in folders of the same name.
         String name = jars.size() + "-" + path.getParent().getParent().getFileName() + ".jar";
         jars.add(pack(path, folder.resolve(name)));
       }
     }
     return List.copyOf(jars);
+  }
+
+  /** Only Maven calls the product's folders "classes". */
+  private static boolean isOfTests(Path folder) {
+    return folder.endsWith("test-classes") || Files.exists(folder.resolve("logback-test.xml"));
   }
 
   private static Path pack(Path classes, Path jar) throws IOException {

@@ -12,9 +12,9 @@ import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
 
 /** Jobs as users bring them: in a jar, and unknown to the nodes. */
-final class UserJobs {
+public final class UserJobs {
 
-  static final String MISBEHAVING =
+  public static final String MISBEHAVING =
       """
       import dev.troupe.mapreduce.api.*;
       import dev.troupe.mapreduce.jobs.Sum;
@@ -88,7 +88,7 @@ final class UserJobs {
 
   private UserJobs() {}
 
-  static Path compile(Path folder, String name, String source) throws IOException {
+  public static Path compile(Path folder, String name, String source) throws IOException {
     Path file = Files.writeString(folder.resolve(name + ".java"), source);
     Path classes = Files.createDirectories(folder.resolve("classes"));
     int status =
