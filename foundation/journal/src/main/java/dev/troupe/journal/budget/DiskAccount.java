@@ -146,7 +146,7 @@ public final class DiskAccount {
   public String limit() {
     Optional<Inodes> inodes = inodes();
     if (inodes.isPresent() && lacksInodes()) {
-      return "the disk of %s has %d of %d inodes free, and %s must leave %d"
+      return "the disk of %s has %s of %s inodes free, and %s must leave %s"
           .formatted(
               folder,
               inodes.get().free(),
