@@ -76,6 +76,8 @@ old = {"day": pa.array([0, -719164], pa.date32()),
 noted("spark-2.4.parquet", old, **{"org.apache.spark.version": "2.4.8"})
 noted("spark-3.0.parquet", old, **{"org.apache.spark.version": "3.0.3"})
 noted("spark-3.1.parquet", old, **{"org.apache.spark.version": "3.1.3"})
+noted("spark-offset.parquet", {"at": pa.array([datetime.datetime(1582, 10, 14, 20)], pa.timestamp("us", "UTC"))},
+      **{"org.apache.spark.legacyINT96": "", "org.apache.spark.timeZone": "+05:30"})
 
 spans = pd.to_timedelta(["90s", "-2D", None]).as_unit("us")
 pd.DataFrame({

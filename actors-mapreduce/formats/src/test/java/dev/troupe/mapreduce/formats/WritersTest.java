@@ -6,6 +6,7 @@ import static dev.troupe.mapreduce.formats.TableJobs.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.mapreduce.formats.metadata.ParquetMetadata;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
@@ -16,9 +17,11 @@ import dev.troupe.mapreduce.task.table.Rows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,6 +132,7 @@ class WritersTest {
           spark-2.4.parquet|day|LocalDate [1970-01-01,0001-01-01]
           spark-3.0.parquet|day|LocalDate [1970-01-01,0000-12-30]
           spark-3.1.parquet|at|Instant [2026-12-01T08:30:00Z,1850-01-01T00:00:00Z]
+          spark-offset.parquet|at|Instant [1582-10-04T20:00:00Z]
           """)
   void aColumnHasTheMeaningThatItsWriterNoted(String file, String column, String expected)
       throws IOException {
@@ -168,6 +172,21 @@ class WritersTest {
         .hasMessageContainingAll(file.toString(), "column id", "index=True");
     assertThatThrownBy(() -> jobs.convert(file, "output.kind=csv"))
         .hasMessageContainingAll(file.toString(), "column id", "index=True");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.8.3,0001-01-01", "1.10.1,0001-01-01", "1.12.3,0000-12-30"})
+  void aSparkThatNotesNoVersionIsKnownByItsLibrary(String library, LocalDate day)
+      throws IOException {
+    ParquetMetadata metadata =
+        new ParquetMetadata(
+            "parquet-mr version " + library + " (build 1)",
+            Map.of(
+                "org.apache.spark.sql.parquet.row.metadata",
+                json("{'type':'struct','fields':[{'name':'day','type':'date'}]}")));
+
+    assertThat(metadata.meaning().part("day").scalar(StoredType.DATE).ofNumber().apply(-719_164))
+        .isEqualTo(day);
   }
 
   @Test

@@ -5,7 +5,6 @@ import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
@@ -53,7 +52,8 @@ public final class SparkCalendar {
 
   private static LocalDate rebased(LocalDate stored) {
     return stored.isBefore(FIRST_GREGORIAN_DAY)
-        ? date(calendar(stored.atStartOfDay().toInstant(ZoneOffset.UTC), ZoneOffset.UTC))
+        ? date(
+            calendar(stored.atStartOfDay().toInstant(ZoneOffset.UTC), TimeZone.getTimeZone("UTC")))
         : stored;
   }
 
@@ -65,21 +65,22 @@ public final class SparkCalendar {
           "it has a time before 1900 in Spark's old calendar, but not the writer's time zone;"
               + " write the file again with Spark 3.3 or later");
     }
-    ZoneId id = ZoneId.of(zone, ZoneId.SHORT_IDS);
-    Calendar old = calendar(stored, id);
+    // As in Spark, a bare offset such as +05:30 counts as UTC here.
+    TimeZone ofWriter = TimeZone.getTimeZone(zone);
+    Calendar old = calendar(stored, ofWriter);
     return date(old)
         .atTime(
             old.get(Calendar.HOUR_OF_DAY),
             old.get(Calendar.MINUTE),
             old.get(Calendar.SECOND),
             stored.getNano())
-        .atZone(id)
+        .atZone(ofWriter.toZoneId())
         .withLaterOffsetAtOverlap()
         .toInstant();
   }
 
-  private static Calendar calendar(Instant stored, ZoneId id) {
-    Calendar calendar = new GregorianCalendar(TimeZone.getTimeZone(id));
+  private static Calendar calendar(Instant stored, TimeZone zone) {
+    Calendar calendar = new GregorianCalendar(zone);
     calendar.setTimeInMillis(stored.toEpochMilli());
     return calendar;
   }
