@@ -227,7 +227,7 @@ class WritersTest {
   void convertKeepsAnIndexUnlessItOnlyNumbersTheRows(String file, String expected)
       throws Exception {
     assertThat(lines(jobs.convert(WRITTEN.resolve(file), "output.kind=csv")))
-        .containsExactly(expected.split(" "));
+        .containsExactly(expected.split(" ", -1));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.task.table.Column.Kind;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
 import java.util.Map;
@@ -73,7 +74,7 @@ public final class SparkCalendar {
             old.get(Calendar.HOUR_OF_DAY),
             old.get(Calendar.MINUTE),
             old.get(Calendar.SECOND),
-            stored.getNano())
+            stored.get(ChronoField.NANO_OF_SECOND))
         .atZone(ofWriter.toZoneId())
         .withLaterOffsetAtOverlap()
         .toInstant();
