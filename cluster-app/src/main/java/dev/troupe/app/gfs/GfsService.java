@@ -57,7 +57,8 @@ public final class GfsService implements DeclaredService {
   @Override
   public List<String> announcements(Config config, NodeSettings node) {
     return Stream.concat(
-            Stream.of(GfsNode.OBJECTS), WebHdfsPort.announcements(config, node).stream())
+            Stream.of(GfsNode.OBJECTS, GfsNode.filesRole(GfsSettings.of(config))),
+            WebHdfsPort.announcements(config, node).stream())
         .toList();
   }
 

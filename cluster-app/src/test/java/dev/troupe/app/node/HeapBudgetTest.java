@@ -74,6 +74,12 @@ class HeapBudgetTest {
   }
 
   @Test
+  void aNodeTellsTheMasterHowManyFilesItsHeapHolds() {
+    assertThat(AllServices.announcements(file("n2"), NodeSettings.of(file("n2"))))
+        .contains("gfs-files-1000");
+  }
+
+  @Test
   void withMuchHeapNoDefaultGrowsBeyondItself() {
     HeapBudget budget = HeapBudget.of(DEFAULTS, 0, 65_536 * MIB);
     assertThat(complete(budget, DEFAULTS).getBytes("troupe.redis.max-bytes-in-flight"))

@@ -10,6 +10,7 @@ import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsClientWorld;
+import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.MasterStatus;
 import dev.troupe.gfs.Retirement;
 import dev.troupe.net.Network;
@@ -84,6 +85,12 @@ public final class GfsNode implements Extension {
    */
   public static GfsNode get(ClassicActorSystemProvider system) {
     return ID.of(system);
+  }
+
+  /** The role by which a member tells how many files it can hold as the master. */
+  @InternalApi
+  public static String filesRole(GfsSettings settings) {
+    return MasterHost.FILES + settings.master().files();
   }
 
   private void hint() {

@@ -32,7 +32,7 @@ final class MasterHost implements MasterPeers {
   private static final String STANDBY = "gfs-standby";
 
   /** Begins the role by which a voter tells how many files its heap holds. */
-  private static final String FILES = "gfs-files-";
+  static final String FILES = "gfs-files-";
 
   private final ClusterNode node;
   private final Directory directory;
@@ -58,7 +58,7 @@ final class MasterHost implements MasterPeers {
       actors.add(standby.get().path().name());
       directory.subscribe(nodes -> nodes.values().forEach(this::noteRelease));
       directory.subscribe(nodes -> nodes.values().forEach(this::noteFiles));
-      node.announce(FILES + settings.master().files());
+      node.announce(GfsNode.filesRole(settings));
     }
   }
 
