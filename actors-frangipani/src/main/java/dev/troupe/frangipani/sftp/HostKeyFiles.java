@@ -58,6 +58,11 @@ final class HostKeyFiles {
   }
 
   static void write(Path file, List<KeyPair> keys) throws IOException {
+    write(file, text(keys));
+  }
+
+  static void write(Path file, String text) throws IOException {
+    List<KeyPair> keys = parse("for " + file, text.getBytes(UTF_8));
     Path folder = Files.createDirectories(file.getParent());
     Files.write(
         folder.resolve(file.getFileName() + ".pub"),
@@ -65,7 +70,7 @@ final class HostKeyFiles {
     // Only its owner can read such a file.
     Path draft = Files.createTempFile(folder, file.getFileName().toString(), ".new");
     try {
-      Files.writeString(draft, text(keys), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+      Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
       Disk.real().syncFolder(folder);
     } finally {

@@ -1,7 +1,5 @@
 package dev.troupe.frangipani.sftp;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +32,21 @@ final class HostKeys implements KeyPairProvider {
 
   private final Path clusterFile;
   private final SharedHostKeys shared;
-  private final List<KeyPair> shown;
+  private final Path mainFile;
+  private final Executor background;
+  private volatile List<KeyPair> shown;
 
   /** Gets missing keys, but never replaces damaged ones: clients would take that for an attack. */
   HostKeys(Path folder, SharedHostKeys shared, Executor background) throws IOException {
     this.shared = shared;
     clusterFile = folder.toAbsolutePath().resolve(CLUSTER_FILE);
-    Path mainFile = folder.toAbsolutePath().resolve(MAIN_FILE);
+    mainFile = folder.toAbsolutePath().resolve(MAIN_FILE);
+    this.background = background;
+    load();
+  }
+
+  /** Later connections see the keys that the files have now. */
+  void load() throws IOException {
     if (Files.notExists(mainFile)) {
       HostKeyFiles.write(mainFile, ofCluster().subList(0, 1));
     }
@@ -87,8 +93,7 @@ final class HostKeys implements KeyPairProvider {
 
   private synchronized List<KeyPair> ofCluster() throws IOException {
     if (Files.notExists(clusterFile)) {
-      byte[] agreed = shared.agreeOn(HostKeys::generate).getBytes(UTF_8);
-      HostKeyFiles.write(clusterFile, HostKeyFiles.parse("of the cluster", agreed));
+      HostKeyFiles.write(clusterFile, shared.agreeOn(HostKeys::generate));
     }
     return HostKeyFiles.read(clusterFile);
   }

@@ -56,6 +56,7 @@ public final class SftpServer implements AutoCloseable {
   private final AsynchronousServerSocketChannel listener;
   private final int port;
   private volatile SshService ssh;
+  private HostKeys keys;
 
   private SftpServer(
       SftpSettings settings,
@@ -219,9 +220,21 @@ public final class SftpServer implements AutoCloseable {
     }
   }
 
+  /** Its host keys, for a backup and its restore. */
+  @InternalApi
+  public HostKeyFolder hostKeys() {
+    return new HostKeyFolder(this, folderForHostKey, sharedKeys);
+  }
+
+  synchronized void reloadHostKeys() throws IOException {
+    if (keys != null) {
+      keys.load();
+    }
+  }
+
   private SshService started() throws IOException {
     if (ssh == null) {
-      HostKeys keys = new HostKeys(folderForHostKey, sharedKeys, threads);
+      keys = new HostKeys(folderForHostKey, sharedKeys, threads);
       ssh = SshService.start(settings, users, keys, files, sockets, threads, port);
     }
     return ssh;

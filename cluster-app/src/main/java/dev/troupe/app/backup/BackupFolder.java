@@ -205,6 +205,10 @@ public final class BackupFolder implements Closeable {
     return SNAPSHOT_PREFIX + new String(name.array(), UTF_8);
   }
 
+  void note(String line) {
+    screen.line(line);
+  }
+
   Generations generations() {
     return new Generations(folder);
   }

@@ -71,6 +71,9 @@ public record Catalog(BackupFolder folder) {
       for (Service service : generation.services()) {
         try {
           folder.part(service, generation.folder(), Selection.ALL).check();
+          if (HostKeyBackup.belongsTo(service)) {
+            HostKeyBackup.in(generation.folder()).check();
+          }
         } catch (CommandFailure e) {
           damage.add(e.getMessage());
         }

@@ -16,7 +16,8 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /** One snapshot of Aurora's database: a SQLite file in gzip, whose header has the time. */
-record DatabaseBackup(Path file, Selection selection, Clients clients) implements ServiceBackup {
+record DatabaseBackup(Path file, Selection selection, Clients clients)
+    implements ServiceBackup.Data {
   private static final byte[] MAGIC = SqlClient.MAGIC.getBytes(UTF_8);
 
   @Override

@@ -74,6 +74,25 @@ record Entry(
     return first < 0 ? pieces.size() : first;
   }
 
+  /**
+   * The same with the owner, group and permission that a folder in GFS has, as far as they are set.
+   */
+  Entry keeping(String itsOwner, String itsGroup, int itsPermission) {
+    return new Entry(
+        path,
+        kind,
+        length,
+        modified,
+        accessed,
+        itsPermission >= 0 ? itsPermission : permission,
+        itsOwner.isEmpty() ? owner : itsOwner,
+        itsGroup.isEmpty() ? group : itsGroup,
+        replication,
+        chunkSize,
+        target,
+        pieces);
+  }
+
   Entry at(String newPath, String newTarget) {
     return new Entry(
         newPath,

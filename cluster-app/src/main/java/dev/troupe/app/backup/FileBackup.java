@@ -21,7 +21,7 @@ record FileBackup(
     FileCheck checker,
     String snapshot,
     Screen screen)
-    implements ServiceBackup {
+    implements ServiceBackup.Data {
 
   private FileService connect(KnownCluster cluster) {
     return service.create(FileService.class, cluster, screen);

@@ -50,7 +50,7 @@ final class FileRestore {
         shared, it -> shared.isInSnapshot(it) && it.kind() != Kind.RECORDS, this::restoreOriginal);
     forGroups(shared, it -> it.kind() != Kind.RECORDS, this::restoreCopies);
     // Last, and the inner ones first: filling a folder changes its time.
-    folders.forEach(folder -> service.setAttributes(folder.path(), folder));
+    folders.forEach(service::finishFolder);
     return count.report(taken, 0);
   }
 
@@ -59,6 +59,9 @@ final class FileRestore {
         all -> {
           List<Entry> batch = all.stream().filter(wanted).toList();
           for (Entry folder : only(batch, Kind.FOLDER)) {
+            if (folder.path().equals("/")) {
+              service.beginRoot(folder);
+            }
             folders.push(restore(folder));
           }
           PARALLEL.map(

@@ -55,8 +55,14 @@ interface FileService extends AutoCloseable {
     return entries.stream().mapToLong(Entry::length).sum();
   }
 
-  /** Gives a path the times, owner and permission of an entry. */
-  void setAttributes(String path, Entry entry);
+  /**
+   * Gives a folder the times of an entry. It gets the owner and permission only if a restore has
+   * left it without them, since its own may have been narrowed after the backup.
+   */
+  void finishFolder(Entry entry);
+
+  /** Called for the root, before the restore makes anything in it. */
+  default void beginRoot(Entry root) {}
 
   /** Makes all that was created durable. */
   @Override

@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.BackupFolder.Service;
+import dev.troupe.app.frangipani.FrangipaniService;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.gfs.GfsException;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -24,6 +26,8 @@ public final class FolderRestore {
   private final Map<Service, Generation> sources = new TreeMap<>();
   private final Map<Service, Report> checked = new TreeMap<>();
   private final boolean whole;
+  private final Optional<SavedUsers> users;
+  private final Optional<HostKeyBackup> hostKeys;
 
   /**
    * Chooses what to restore, and reads it.
@@ -46,6 +50,15 @@ public final class FolderRestore {
     List<Generation> all =
         number.isPresent() ? List.of(generations.get(number.get())) : generations.all();
     all.forEach(generation -> generation.services().forEach(it -> sources.put(it, generation)));
+    List<Generation> history = generations.all();
+    users =
+        all.stream()
+            .filter(it -> number.isPresent() || it.has(Service.USERS))
+            .reduce((older, newer) -> newer)
+            .flatMap(chosen -> SavedUsers.of(history, chosen));
+    if (number.isPresent()) {
+      users.ifPresent(it -> sources.put(Service.USERS, it.source()));
+    }
     if (sources.isEmpty() || !sources.keySet().containsAll(only)) {
       throw new CommandFailure(
           ExitCode.FAILED,
@@ -62,6 +75,11 @@ public final class FolderRestore {
       all.get(all.size() - 1).manifest().ifPresent(this::nameMissing);
     }
     sources.keySet().forEach(service -> checked.put(service, part(service).check()));
+    hostKeys =
+        sources.keySet().stream()
+            .filter(service -> selection.isAll() && HostKeyBackup.belongsTo(service))
+            .findFirst()
+            .flatMap(service -> HostKeyBackup.newest(history, sources.get(service)));
   }
 
   private void nameMissing(Manifest newest) {
@@ -98,6 +116,7 @@ public final class FolderRestore {
   }
 
   public void reportCheck() {
+    hostKeys.ifPresent(HostKeyBackup::check);
     checked.forEach(this::report);
   }
 
@@ -112,8 +131,12 @@ public final class FolderRestore {
     }
   }
 
-  /** With {@code resume}, data that are there stay. The store comes last, as it cannot resume. */
-  public void into(LiveCluster cluster, boolean resume) throws IOException {
+  /**
+   * With {@code resume}, data that are there stay. The store comes last, as it cannot resume.
+   *
+   * @param vouched the users to add even if they may have been removed
+   */
+  public void into(LiveCluster cluster, boolean resume, Set<String> vouched) throws IOException {
     List<Service> services = new ArrayList<>();
     for (Service service : sources.keySet()) {
       if (whole && !cluster.offers(service) && checked.get(service).files() == 0) {
@@ -122,20 +145,55 @@ public final class FolderRestore {
         services.add(service);
       }
     }
-    // The users come first, so that no data are ever open to all.
-    services.sort(
-        Comparator.comparing(Service::isStore).thenComparing(it -> !it.equals(Service.USERS)));
+    boolean withUsers = services.remove(Service.USERS);
+    services.sort(Comparator.comparing(Service::isStore));
+    Optional<UserRestore> access = prepareUsers(cluster, new UserPlan.Wish(withUsers, vouched));
     for (Service service : services) {
       if (!resume || service.isStore()) {
-        explained(service, () -> part(service).requireFree(cluster.known()));
+        explained(service, () -> data(service).requireFree(cluster.known()));
       }
     }
-    for (Service service : services) {
-      explained(service, () -> report(service, part(service).restore(cluster.known(), resume)));
+    // The users come first, so that no data are ever open to all.
+    try (UserRestore begun = access.orElse(null)) {
+      if (begun != null) {
+        begun.begin();
+      }
+      if (withUsers) {
+        report(Service.USERS, checked.get(Service.USERS));
+      }
+      if (cluster.roles().contains(FrangipaniService.NAME)) {
+        hostKeys.ifPresent(keys -> keys.restore(cluster, resume, outcome));
+      }
+      for (Service service : services) {
+        explained(service, () -> report(service, data(service).restore(cluster.known(), resume)));
+      }
     }
     if (whole) {
       folder.addSuccessor(cluster);
     }
+  }
+
+  /** A restore of other services adds no user, but ends the access that was withdrawn. */
+  private Optional<UserRestore> prepareUsers(LiveCluster cluster, UserPlan.Wish wish)
+      throws IOException {
+    for (String name : wish.vouched()) {
+      if (!wish.adds() || !users.orElseThrow().state().byName().containsKey(name)) {
+        throw CommandFailure.usage("--add-users: this restore has no user " + name);
+      }
+    }
+    if (users.isEmpty()) {
+      return Optional.empty();
+    } else if (wish.adds() || cluster.offers(Service.USERS)) {
+      return Optional.of(new UserRestore(users.get(), wish, cluster, outcome, folder::note));
+    } else if (users.get().demandsLogin()) {
+      outcome.leftOut(
+          "users", "`restore --only users` brings the cluster's up to date with the backup");
+    }
+    return Optional.empty();
+  }
+
+  private ServiceBackup.Data data(Service service) {
+    return (ServiceBackup.Data) part(service);
   }
 
   private interface Work {

@@ -158,6 +158,9 @@ public final class FolderSave {
       }
       Report report = folder.part(service, draft, Selection.ALL).save(cluster.known());
       saved.put(service, report);
+      if (HostKeyBackup.belongsTo(service)) {
+        HostKeyBackup.in(draft).save(cluster.known(), outcome);
+      }
       if (report.lacking() > 0) {
         outcome.failed(
             service.toString(),

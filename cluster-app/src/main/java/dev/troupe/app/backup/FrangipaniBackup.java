@@ -36,6 +36,12 @@ final class FrangipaniBackup implements FileService {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final byte[] ZEROS = new byte[FrangipaniClient.MOST_BYTES];
 
+  /**
+   * The mode of a folder until it is filled. It is closed to all and sticky, which has no other
+   * use.
+   */
+  private static final int UNFINISHED = 01000;
+
   private final FsConnection connection;
   private final FrangipaniClient live;
 
@@ -151,7 +157,7 @@ final class FrangipaniBackup implements FileService {
   @Override
   public void create(Entry entry, Pieces pieces) throws IOException {
     switch (entry.kind()) {
-      case FOLDER -> live.await(fs -> fs.mkdir(entry.path(), 0700));
+      case FOLDER -> live.await(fs -> fs.mkdir(entry.path(), UNFINISHED));
       case LINK -> {
         live.await(fs -> fs.symlink(entry.path(), entry.target()));
         setAttributes(entry.path(), entry);
@@ -196,7 +202,25 @@ final class FrangipaniBackup implements FileService {
   }
 
   @Override
-  public void setAttributes(String path, Entry entry) {
+  public void beginRoot(Entry root) {
+    if (live.await(fs -> fs.list("/", 0)).entries().isEmpty()) {
+      setAttributes("/", root);
+    }
+  }
+
+  @Override
+  public void finishFolder(Entry entry) {
+    if ((live.await(fs -> fs.stat(entry.path(), false)).mode() & 01777) == UNFINISHED) {
+      setAttributes(entry.path(), entry);
+    } else {
+      Attributes times =
+          Attributes.ofTimes(
+              Instant.parse(entry.modified()), Instant.parse(entry.accessed()), null);
+      live.await(fs -> fs.setAttributes(entry.path(), false, times));
+    }
+  }
+
+  private void setAttributes(String path, Entry entry) {
     Attributes attributes =
         new Attributes(
             entry.permission(),

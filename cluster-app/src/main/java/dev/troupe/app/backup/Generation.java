@@ -19,6 +19,13 @@ record Generation(int number, Path folder, Optional<Manifest> manifest) {
     return Service.ALL.stream().filter(this::has).toList();
   }
 
+  /** Without a manifest, it is known only to be of its own. */
+  boolean isOfClusterOf(Generation other) {
+    return number == other.number
+        || (manifest.isPresent()
+            && manifest.map(Manifest::cluster).equals(other.manifest.map(Manifest::cluster)));
+  }
+
   Optional<Part> part(Service service) {
     return manifest.map(it -> it.services().get(service.toString()));
   }

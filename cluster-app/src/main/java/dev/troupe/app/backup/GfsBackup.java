@@ -242,8 +242,10 @@ final class GfsBackup implements FileService {
   }
 
   @Override
-  public void setAttributes(String path, Entry entry) {
-    GfsWriter.setAttributes(gfs, path, entry);
+  public void finishFolder(Entry entry) {
+    FileAttributes now = await(gfs.stat(entry.path())).attributes();
+    GfsWriter.setAttributes(
+        gfs, entry.path(), entry.keeping(now.owner(), now.group(), now.permission()));
   }
 
   @Override

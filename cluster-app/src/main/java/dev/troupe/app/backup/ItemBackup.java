@@ -30,7 +30,7 @@ import java.util.Optional;
  * The items of the chains, in one gzip file: a magic number, the time, each page of a node's route
  * {@code /items} behind its length, and a length of 0.
  */
-final class ItemBackup implements ServiceBackup {
+final class ItemBackup implements ServiceBackup.Data {
   private static final long MAGIC = 0x54_52_43_52_41_51_00_01L; // TRCRAQ, version 1
   private static final int MOST_PAGE_BYTES = 4 << 20;
 

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /** The store's part of a generation: the file of {@link Backup} and {@link Restore}. */
-record KeyBackup(Path file, Selection selection, Clients clients) implements ServiceBackup {
+record KeyBackup(Path file, Selection selection, Clients clients) implements ServiceBackup.Data {
 
   @Override
   public Report save(KnownCluster cluster) throws IOException {

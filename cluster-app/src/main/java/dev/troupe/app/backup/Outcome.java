@@ -9,6 +9,9 @@ import org.apache.pekko.annotation.InternalApi;
 public interface Outcome {
   void done(Service service, int generation, Report report);
 
+  /** Of a user or a key that a restore has dealt with. */
+  void changed(String what, String how);
+
   /** No failure, but the user must know. */
   void leftOut(String service, String why);
 

@@ -25,8 +25,11 @@ interface ServiceBackup {
     return false;
   }
 
-  /** Throws a {@link CommandFailure} if a restore would meet data that are there. */
-  void requireFree(KnownCluster cluster) throws IOException;
+  /** A part that is restored from its own generation alone, which the users are not. */
+  interface Data extends ServiceBackup {
+    /** Throws a {@link CommandFailure} if a restore would meet data that are there. */
+    void requireFree(KnownCluster cluster) throws IOException;
 
-  Report restore(KnownCluster cluster, boolean resume) throws IOException;
+    Report restore(KnownCluster cluster, boolean resume) throws IOException;
+  }
 }

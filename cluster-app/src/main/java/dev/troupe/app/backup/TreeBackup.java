@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** ZooKeeper's part of a generation: the file of {@code zk backup} in gzip, which has the time. */
-record TreeBackup(Path file, Selection selection, Clients clients) implements ServiceBackup {
+record TreeBackup(Path file, Selection selection, Clients clients) implements ServiceBackup.Data {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private ZkAdmin admin(KnownCluster cluster) {

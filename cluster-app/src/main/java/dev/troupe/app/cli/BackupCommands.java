@@ -25,6 +25,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -272,17 +273,30 @@ final class BackupCommands {
     @Option(names = "--to", paramLabel = "PATH", description = "Restore --path under this path.")
     private String to;
 
+    @Option(
+        names = "--add-users",
+        split = ",",
+        paramLabel = "NAME",
+        description =
+            "Add these users, whom a restore leaves out since they may have been removed.")
+    private List<String> addUsers = new ArrayList<>();
+
     @Override
     void work() throws IOException {
       Selection selection = new Selection(path, to == null ? path : to);
       if (Files.isDirectory(file)) {
         new FolderBackups(this, progress())
-            .load(Optional.ofNullable(generation), selection, check, resume);
+            .load(Optional.ofNullable(generation), selection, check, resume, Set.copyOf(addUsers));
         return;
       }
-      if (resume || !only.isEmpty() || generation != null || !selection.equals(Selection.ALL)) {
+      if (resume
+          || !addUsers.isEmpty()
+          || !only.isEmpty()
+          || generation != null
+          || !selection.equals(Selection.ALL)) {
         throw CommandFailure.usage(
-            "--generation, --path, --only and --resume need the folder of a backup, not " + file);
+            "--add-users, --generation, --path, --only and --resume need the folder of a backup, not "
+                + file);
       }
       try (FileChannel channel = FileChannel.open(regularFile())) {
         Restore restore = checked(file, channel);

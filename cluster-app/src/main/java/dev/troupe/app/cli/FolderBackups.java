@@ -14,10 +14,12 @@ import dev.troupe.app.backup.LiveCluster;
 import dev.troupe.app.backup.Outcome;
 import dev.troupe.app.backup.Selection;
 import dev.troupe.app.kv.StoreClient;
+import dev.troupe.app.users.UsersClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
@@ -40,7 +42,12 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
     }
   }
 
-  void load(Optional<Integer> generation, Selection selection, boolean checkOnly, boolean resume)
+  void load(
+      Optional<Integer> generation,
+      Selection selection,
+      boolean checkOnly,
+      boolean resume,
+      Set<String> vouched)
       throws IOException {
     try (BackupFolder folder = BackupFolder.toRead(command.file, clients())) {
       Printer printer =
@@ -54,13 +61,16 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
             restore.isOfStoreAlone() && command.options.isRemote()
                 ? LiveCluster.ofRemoteStore()
                 : LiveCluster.ask(command.options.localCluster()),
-            resume);
+            resume,
+            vouched);
       }
     }
   }
 
   private String restored(Service service) {
-    if (!service.isStore()) {
+    if (service.role().equals(UsersClient.NAME)) {
+      return "restored as listed";
+    } else if (!service.isStore()) {
       return "restored";
     }
     try (StoreClient store = command.options.client()) {
@@ -130,6 +140,12 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
           report.taken(),
           generation,
           ending.apply(service, report));
+    }
+
+    @Override
+    public void changed(String what, String how) {
+      command.result.withObject("/changes").put(what, how);
+      command.say("%s: %s", what, how);
     }
 
     @Override

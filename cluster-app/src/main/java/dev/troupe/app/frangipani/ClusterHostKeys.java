@@ -1,7 +1,11 @@
 package dev.troupe.app.frangipani;
 
 import dev.troupe.app.frangipani.HostKeyKeeper.Ask;
+import dev.troupe.app.frangipani.HostKeyKeeper.Command;
 import dev.troupe.app.frangipani.HostKeyKeeper.Keys;
+import dev.troupe.app.frangipani.HostKeyKeeper.Message;
+import dev.troupe.app.frangipani.HostKeyKeeper.Restore;
+import dev.troupe.app.frangipani.HostKeyKeeper.Restored;
 import dev.troupe.app.frangipani.HostKeyKeeper.Told;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.Masters;
@@ -10,6 +14,7 @@ import dev.troupe.app.ops.Disk;
 import dev.troupe.cluster.Directory;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.lock.LockSettings;
+import dev.troupe.frangipani.sftp.HostKeyFolder;
 import dev.troupe.frangipani.sftp.SharedHostKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +27,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -46,8 +53,9 @@ final class ClusterHostKeys implements SharedHostKeys {
   private static final int ATTEMPTS = 15;
 
   private final ActorSystem<?> system;
-  private final AtomicReference<ActorRef<Ask>> keeper = new AtomicReference<>();
+  private final AtomicReference<ActorRef<Command>> keeper = new AtomicReference<>();
   private final List<String> actors;
+  private volatile Optional<HostKeyFolder> folder = Optional.empty();
   private volatile boolean closed;
 
   ClusterHostKeys(NodeContext node) {
@@ -83,9 +91,40 @@ final class ClusterHostKeys implements SharedHostKeys {
         });
   }
 
-  private Behavior<Ask> relay(Ask ask) {
-    Optional.ofNullable(keeper.get()).ifPresent(here -> here.tell(ask));
+  private Behavior<Message> relay(Message message) {
+    if (message instanceof Restored restored) {
+      system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> take(restored));
+    } else {
+      Optional.ofNullable(keeper.get()).ifPresent(here -> here.tell((Command) message));
+    }
     return Behaviors.same();
+  }
+
+  /** From now on, a restore at another node reaches this node's port. */
+  void keepUpToDate(HostKeyFolder ofPort) {
+    folder = Optional.of(ofPort);
+  }
+
+  private void take(Restored restored) {
+    try {
+      if (folder.isPresent()) {
+        folder.get().replace(restored.first().text(), restored.chosen().text());
+      }
+    } catch (IOException e) {
+      LoggerFactory.getLogger(ClusterHostKeys.class)
+          .warn("cannot take the restored SFTP host keys: {}", e.toString());
+    }
+  }
+
+  /** Offers the keeper a backup's keys, and tells all nodes what it has chosen. */
+  Restored restore(String keys, boolean replace) throws IOException {
+    Restored restored = askKeeper(replyTo -> new Restore(new Keys(keys), replace, replyTo));
+    Cluster.get(system).state().getMembers().forEach(member -> relayOf(member).tell(restored));
+    return restored;
+  }
+
+  private ActorRef<Message> relayOf(Member member) {
+    return ActorRefResolver.get(system).resolveActorRef(member.address() + "/system/" + RELAY);
   }
 
   @Override
@@ -98,23 +137,24 @@ final class ClusterHostKeys implements SharedHostKeys {
   }
 
   private Optional<Keys> ask(Optional<Keys> proposal) throws IOException {
+    return this.<Told>askKeeper(replyTo -> new Ask(proposal, replyTo)).chosen();
+  }
+
+  private <R> R askKeeper(Function<ActorRef<R>, Command> question) throws IOException {
     for (int attempt = 0; attempt < ATTEMPTS && !closed; attempt++) {
-      CompletableFuture<Optional<Told>> first = new CompletableFuture<>();
+      CompletableFuture<Optional<R>> first = new CompletableFuture<>();
       for (Member member : Cluster.get(system).state().getMembers()) {
         if (member.hasRole(GfsService.NAME) && !member.hasRole(Directory.NO_VOTE)) {
-          ActorRef<Ask> relay =
-              ActorRefResolver.get(system).resolveActorRef(member.address() + "/system/" + RELAY);
-          AskPattern.<Ask, Told>ask(
-                  relay, replyTo -> new Ask(proposal, replyTo), ATTEMPT, system.scheduler())
+          AskPattern.<Message, R>ask(relayOf(member), question::apply, ATTEMPT, system.scheduler())
               .thenAccept(told -> first.complete(Optional.of(told)));
         }
       }
-      Optional<Told> answer =
+      Optional<R> answer =
           first
               .completeOnTimeout(Optional.empty(), ATTEMPT.toMillis(), TimeUnit.MILLISECONDS)
               .join();
       if (answer.isPresent()) {
-        return answer.get().chosen();
+        return answer.get();
       }
     }
     throw new IOException(

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +36,7 @@ final class FrangipaniPart implements NodeService.Running {
   private final ClusterHostKeys hostKeys;
   private final String sftpHost;
   private final SftpServer sftp;
+  private final HostKeyRoutes keyRoutes;
   private final FsSocket commands;
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean mounted;
@@ -53,6 +55,8 @@ final class FrangipaniPart implements NodeService.Running {
     sftp =
         SftpServer.bind(
             settings, access, Users.get(node.system()), port, folder, hostKeys, this::files);
+    hostKeys.keepUpToDate(sftp.hostKeys());
+    keyRoutes = new HostKeyRoutes(node, hostKeys, sftp.hostKeys());
     commands =
         new FsSocket(node.settings(), () -> frangipani.mountAnother(FsSocket.settings(config)));
   }
@@ -87,11 +91,17 @@ final class FrangipaniPart implements NodeService.Running {
     status
         .details()
         .put("sftp", Member.withPort(sftpHost, sftp.port()))
-        .put("sftpSessions", sftp.sessions());
+        .put("sftpSessions", sftp.sessions())
+        .put(HostKeyRoutes.OFFERED, true);
     if (manager.equals(Optional.of(node.settings().name()))) {
       status.details().set("locks", Json.MAPPER.valueToTree(frangipani.locks()));
     }
     return CompletableFuture.completedFuture(status);
+  }
+
+  @Override
+  public Map<String, NodeService.Route> routes() {
+    return Map.of("/" + HostKeyRoutes.NAME, keyRoutes.route());
   }
 
   @Override
@@ -141,6 +151,7 @@ final class FrangipaniPart implements NodeService.Running {
     if (closed.compareAndSet(false, true)) {
       commands.close();
       hostKeys.close();
+      keyRoutes.close();
       sftp.close();
       frangipani.closeWorkstation();
     }

@@ -2,8 +2,10 @@ package dev.troupe.app.frangipani;
 
 import dev.troupe.kryo.KryoMessage;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -15,11 +17,13 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
- * Keeps the SFTP ports' host keys in the masters' journal: the first proposal stays for ever. A run
- * that was replaced needs no confirmation, since it either knows those keys or cannot write.
+ * Keeps the SFTP ports' host keys in the masters' journal: the first proposal stays, unless a
+ * restore replaces it, which it can do once. A run that was replaced needs no confirmation, since
+ * it cannot write.
  */
 final class HostKeyKeeper
-    extends EventSourcedBehavior<HostKeyKeeper.Ask, HostKeyKeeper.Keys, HostKeyKeeper.Told> {
+    extends EventSourcedBehavior<
+        HostKeyKeeper.Command, HostKeyKeeper.Keys, List<HostKeyKeeper.Keys>> {
   static final String NAME = "sftp-host-keys";
 
   /** Private keys. A log of dead letters must not show them. */
@@ -30,9 +34,24 @@ final class HostKeyKeeper
     }
   }
 
-  record Ask(Optional<Keys> proposal, ActorRef<Told> replyTo) implements KryoMessage {}
+  /** What a node's relay takes. */
+  sealed interface Message extends KryoMessage {}
 
-  /** The answer, and all of the state. */
+  /** What the relay passes on to the keeper. */
+  sealed interface Command extends Message {}
+
+  record Ask(Optional<Keys> proposal, ActorRef<Told> replyTo) implements Command {}
+
+  /**
+   * Offers a backup's keys.
+   *
+   * @param replace also if the cluster has drawn keys already
+   */
+  record Restore(Keys keys, boolean replace, ActorRef<Restored> replyTo) implements Command {}
+
+  /** The answer, which all nodes are told: those that show the first keys take the chosen ones. */
+  record Restored(Keys first, Keys chosen) implements Message {}
+
   record Told(Optional<Keys> chosen) implements KryoMessage {}
 
   private final String journalPlugin;
@@ -46,8 +65,8 @@ final class HostKeyKeeper
     this.snapshotPlugin = snapshotPlugin;
   }
 
-  static Behavior<Ask> create(
-      String journalPlugin, String snapshotPlugin, Consumer<ActorRef<Ask>> onStart) {
+  static Behavior<Command> create(
+      String journalPlugin, String snapshotPlugin, Consumer<ActorRef<Command>> onStart) {
     return Behaviors.setup(
         context -> {
           onStart.accept(context.getSelf());
@@ -55,25 +74,36 @@ final class HostKeyKeeper
         });
   }
 
+  /** The state is all keys that were chosen, the present ones last. */
   @Override
-  public Told emptyState() {
-    return new Told(Optional.empty());
+  public List<Keys> emptyState() {
+    return List.of();
   }
 
   @Override
-  public CommandHandler<Ask, Keys, Told> commandHandler() {
-    return this::onAsk;
+  public CommandHandler<Command, Keys, List<Keys>> commandHandler() {
+    return (state, command) ->
+        command instanceof Ask ask ? onAsk(state, ask) : onRestore(state, (Restore) command);
   }
 
-  private Effect<Keys, Told> onAsk(Told state, Ask ask) {
-    return state.chosen().isEmpty() && ask.proposal().isPresent()
-        ? Effect().persist(ask.proposal().get()).thenReply(ask.replyTo(), now -> now)
-        : Effect().reply(ask.replyTo(), state);
+  private Effect<Keys, List<Keys>> onAsk(List<Keys> state, Ask ask) {
+    return (state.isEmpty() && ask.proposal().isPresent()
+            ? Effect().persist(ask.proposal().get())
+            : Effect().none())
+        .thenReply(ask.replyTo(), now -> new Told(now.stream().reduce((older, newer) -> newer)));
+  }
+
+  private Effect<Keys, List<Keys>> onRestore(List<Keys> state, Restore restore) {
+    boolean takes =
+        state.isEmpty()
+            || (restore.replace() && state.size() == 1 && !state.contains(restore.keys()));
+    return (takes ? Effect().persist(restore.keys()) : Effect().none())
+        .thenReply(restore.replyTo(), now -> new Restored(now.get(0), now.get(now.size() - 1)));
   }
 
   @Override
-  public EventHandler<Told, Keys> eventHandler() {
-    return (state, keys) -> new Told(Optional.of(keys));
+  public EventHandler<List<Keys>, Keys> eventHandler() {
+    return (state, keys) -> Stream.concat(state.stream(), Stream.of(keys)).toList();
   }
 
   @Override

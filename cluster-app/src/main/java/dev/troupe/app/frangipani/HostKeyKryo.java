@@ -20,5 +20,7 @@ final class HostKeyKryo implements KryoModule {
     table.add(965, HostKeyKeeper.Keys.class);
     table.add(966, HostKeyKeeper.Ask.class);
     table.add(967, HostKeyKeeper.Told.class);
+    table.add(968, HostKeyKeeper.Restore.class);
+    table.add(969, HostKeyKeeper.Restored.class);
   }
 }

@@ -44,6 +44,7 @@ final class StatusJson {
     json.put("votes", settings.votes());
     Users users = Users.get(node.system());
     json.put(UsersClient.NAME, users.areKnown() && users.areRequired());
+    json.put(UsersClient.KNOWS_WITHDRAWALS, true);
     json.set("cluster", cluster(node));
     if (settings.votes()) {
       VoterFolder.read(settings.data()).ifPresent(folder -> folder.addTo(json));

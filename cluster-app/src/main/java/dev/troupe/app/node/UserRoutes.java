@@ -32,6 +32,9 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
         Map.of(
             "/users/list",
             call -> call.answer(call.await(atVoter().list())),
+            "/users/state",
+            call ->
+                call.answer(call.await(atVoter().live(node.settings().tls().map(TlsFiles::ca)))),
             "/users/admin",
             call -> call.answer(true),
             CHANGE,
@@ -47,7 +50,9 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
   private void change(Call call) throws IOException {
     String json = new String(call.body().readNBytes(MOST_BYTES), UTF_8);
     String by = call.user().map(Login::name).orElse("the node's account");
-    ClusterUsers.Changed changed = call.await(atVoter().change(json, nodes(call), by));
+    ClusterUsers voter = atVoter();
+    JsonNode all = call.await(node.status().thenCompose(others::all)).path("nodes");
+    ClusterUsers.Changed changed = call.await(voter.change(json, nodes(all), notUpgraded(all), by));
     List<String> notes = new ArrayList<>();
     changed.missing().forEach(why -> notes.add(why + "; it gets the change when it is back"));
     if (changed.first()) {
@@ -67,8 +72,17 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
     return users;
   }
 
-  private ClusterUsers.Nodes nodes(Call call) throws IOException {
-    return nodes(call.await(node.status().thenCompose(others::all)).path("nodes"));
+  /** The voters that are silent, or of a release that records no withdrawals. */
+  static List<String> notUpgraded(JsonNode statuses) {
+    List<String> reasons = new ArrayList<>();
+    for (JsonNode other : statuses) {
+      if (other.path("votes").asBoolean(true) && !other.has(UsersClient.KNOWS_WITHDRAWALS)) {
+        boolean answers = other.path("reachable").asBoolean(true);
+        reasons.add(
+            other.path("name").asText() + (answers ? " is not upgraded yet" : " does not answer"));
+      }
+    }
+    return reasons;
   }
 
   /** Sorts the nodes that {@code troupe status} lists. */

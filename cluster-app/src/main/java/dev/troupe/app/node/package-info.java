@@ -12,7 +12,8 @@
  *       node.
  *   <li>{@code store.revision-N} and {@code zookeeper.longWrites} mark that all members understand
  *       newer commands, or writes of over 1 MiB.
- *   <li>{@code craq.secret}, {@code aurora.secret} and {@code vm.secret} admit commands.
+ *   <li>{@code craq.secret}, {@code aurora.secret}, {@code vm.secret} and {@code sftp-keys.secret}
+ *       admit commands.
  *   <li>{@code node.user} has the login of local commands. {@code users.new-journal} marks a
  *       journal that may be younger than the first user.
  *   <li>A voter has {@code voter-id}, by which other nodes recognise their cluster, and {@code

@@ -7,11 +7,11 @@ import dev.troupe.journal.TroupeJournal;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,7 +35,6 @@ public final class ClusterUsers {
   public static final Duration USUAL_WAIT = Duration.ofSeconds(30);
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterUsers.class);
-  private static final String SEED_FILE = "troupe.users.seed-file";
   private static final Duration LIST_LIMIT = Duration.ofSeconds(10);
 
   /**
@@ -70,23 +69,29 @@ public final class ClusterUsers {
 
   private final ActorSystem<?> system;
   private final ActorRef<UserProtocol> actor;
+  private final SeedFile seedFile;
 
-  private ClusterUsers(ActorSystem<?> system, ActorRef<UserProtocol> actor) {
+  private ClusterUsers(ActorSystem<?> system, SeedFile seedFile, ActorRef<UserProtocol> actor) {
     this.system = system;
+    this.seedFile = seedFile;
     this.actor = actor;
   }
 
   /** Call it before any port opens, and before the node speaks to another one. */
   public static ClusterUsers start(ActorSystem<?> system, UserHost host, Path data)
       throws IOException {
-    UserList seed = seed(system.settings().config().getString(SEED_FILE));
+    SeedFile seedFile = SeedFile.read(system.settings().config().getString(SeedFile.SETTING));
+    UserList seed = seedFile.list();
     TroupeJournal.get(system); // a damaged one ends the start, rather than the actor
     PortUsers ports = new PortUsers(Users.get(system), data);
     UserSetup setup =
         new UserSetup(
             host,
             new UserNetwork(system)::send,
-            ports::publish,
+            list -> {
+              ports.publish(list);
+              list.ifPresent(seedFile::follow);
+            },
             new SecureRandom(),
             seed,
             ports.hasHadUsers() || (host.votes() && seed.hasHadUsers()),
@@ -103,19 +108,11 @@ public final class ClusterUsers {
         .scheduleOnce(USUAL_WAIT, () -> warnIfUnknown(system), system.executionContext());
     return new ClusterUsers(
         system,
+        seedFile,
         system.systemActorOf(
             Behaviors.supervise(UserDiscovery.create(setup)).onFailure(SupervisorStrategy.resume()),
             UserNetwork.ACTOR,
             DispatcherSelector.blocking()));
-  }
-
-  private static UserList seed(String file) throws IOException {
-    try {
-      return file.isEmpty() ? UserList.BLANK : UserList.seed(Files.readString(Path.of(file)));
-    } catch (IOException | IllegalArgumentException e) {
-      throw new IOException(
-          "cannot read the users in " + file + ": " + e.getMessage() + "; see " + SEED_FILE, e);
-    }
   }
 
   /** A scheduler that stops runs its tasks early. */
@@ -127,7 +124,21 @@ public final class ClusterUsers {
 
   /** All users, with every acknowledged change. Fails with {@link TooFewNodes}. */
   public CompletionStage<List<User>> list() {
-    CompletableFuture<List<User>> result = new CompletableFuture<>();
+    return read().thenApply(UserList::users);
+  }
+
+  /**
+   * The same, with what a backup or a restore needs.
+   *
+   * @param authority the node's {@code tls.ca}
+   */
+  public CompletionStage<LiveUsers> live(Optional<Path> authority) {
+    long made = seedFile.made(authority).getEpochSecond();
+    return read().thenApply(it -> new LiveUsers(it.id(), it.state(), it.isSeed() ? made : 0));
+  }
+
+  private CompletionStage<UserList> read() {
+    CompletableFuture<UserList> result = new CompletableFuture<>();
     actor.tell(new ListUsers(result));
     Runnable giveUp = () -> result.completeExceptionally(TooFewNodes.noMajority(""));
     system.scheduler().scheduleOnce(LIST_LIMIT, giveUp, system.executionContext());
@@ -138,12 +149,39 @@ public final class ClusterUsers {
    * Carries out the JSON of a {@link UserChange}. Fails with {@link TooFewNodes}, or with an {@link
    * IllegalStateException} if the list does not allow it.
    *
+   * @param notUpgraded the voters that may not know all kinds of changes, with the reasons
    * @param by who asks, for the log
    */
-  public CompletionStage<Changed> change(String json, Nodes nodes, String by) {
+  public CompletionStage<Changed> change(
+      String json, Nodes nodes, List<String> notUpgraded, String by) {
     UserChange change = UserJson.read(json, UserChange.class);
     List<String> names = change.users().stream().map(User::name).toList();
     LOG.info("{} asks to change users: {} {}", by, change.kind(), names);
+    if (change.kind() == UserChange.Kind.REPLACE && !notUpgraded.isEmpty()) {
+      throw new TooFewNodes(
+          "the backup knows of access that was withdrawn, and ending it needs every voter, but "
+              + String.join(", ", notUpgraded)
+              + "; the users are unchanged");
+    } else if (change.kind() == UserChange.Kind.RESTORE && change.basis() == 0) {
+      return read()
+          .thenAccept(list -> requireOnlyNew(list, change))
+          .thenCompose(checked -> commit(change, nodes));
+    }
+    return commit(change, nodes);
+  }
+
+  /** The command of release 60466c04 sends all users of its backup. */
+  private static void requireOnlyNew(UserList list, UserChange change) {
+    UserState saved = new UserState(change.users(), change.ofBackup());
+    for (RestoreRules.Step step : RestoreRules.decide(list.state(), saved)) {
+      if (step.live().isEmpty() && step.verdict() != RestoreRules.Verdict.ADD) {
+        throw new IllegalStateException(
+            step.name() + " may have been removed; restore with the nodes' version of troupe");
+      }
+    }
+  }
+
+  private CompletionStage<Changed> commit(UserChange change, Nodes nodes) {
     CompletableFuture<Changed> result = new CompletableFuture<>();
     actor.tell(new ChangeUsers(change, nodes, result));
     return result;

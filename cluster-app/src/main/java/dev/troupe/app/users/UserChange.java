@@ -9,10 +9,12 @@ import org.apache.pekko.annotation.InternalApi;
  * A command's request to change the list. Its secrets are hashed already.
  *
  * @param users with those parts filled in that the kind needs
+ * @param ofBackup what a restore adds to the cluster's record
+ * @param basis the id of the list by which a restore has decided; 0 from release 60466c04
  */
 @InternalApi
 @Growing
-public record UserChange(Kind kind, List<User> users) {
+public record UserChange(Kind kind, List<User> users, Withdrawals ofBackup, long basis) {
   /** The effect on the users. The log stores the position, so append new kinds. */
   public enum Kind {
     ADD,
@@ -24,14 +26,30 @@ public record UserChange(Kind kind, List<User> users) {
     /** Removes even the last user. */
     REMOVE_AND_OPEN,
     /** Adds those whose names are free. */
-    RESTORE
+    RESTORE,
+    /**
+     * A restore that also replaces users, and removes those given without a secret. Release
+     * 60466c04 cannot read it.
+     */
+    REPLACE;
+
+    boolean isOfRestore() {
+      return this == RESTORE || this == REPLACE;
+    }
   }
 
   /** Only a restore has several users. */
   public UserChange {
     users = List.copyOf(users);
-    if (kind == null || (kind != Kind.RESTORE && users.size() != 1)) {
+    if (kind == null || (!kind.isOfRestore() && users.size() != 1)) {
       throw new IllegalArgumentException("a change has a kind and one user");
     }
+    if (ofBackup == null) {
+      ofBackup = kind.isOfRestore() ? Withdrawals.UNKNOWN : Withdrawals.NONE;
+    }
+  }
+
+  public UserChange(Kind kind, List<User> users) {
+    this(kind, users, Withdrawals.NONE, 0);
   }
 }

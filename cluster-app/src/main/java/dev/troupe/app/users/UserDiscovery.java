@@ -109,7 +109,7 @@ final class UserDiscovery {
     journal.tell(Copy.NO_USERS);
     return orRefuse(
         untilGroupExists(UserList.NONE)
-            .onMessage(ListUsers.class, it -> same(() -> it.result().complete(List.of())))
+            .onMessage(ListUsers.class, it -> same(() -> it.result().complete(UserList.NONE)))
             .onMessage(ChangeUsers.class, this::onFirstChange));
   }
 

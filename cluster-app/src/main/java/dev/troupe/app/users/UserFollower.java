@@ -202,12 +202,13 @@ final class UserFollower extends AbstractBehavior<UserProtocol> {
 
   private Behavior<UserProtocol> onStarted(Started started) {
     RaftRef member = started.member();
-    if (list.hasHadUsers()) {
+    UserList first = UserRules.seeded(list, setup.seed());
+    if (list.hasHadUsers() && first.equals(list)) {
       return onSeeded(new Seeded(member, true));
     }
     getContext()
         .pipeToSelf(
-            member.ask(new Seed(UserRules.seeded(list, setup.seed())), READ_LIMIT),
+            member.ask(new Seed(first), READ_LIMIT),
             (nothing, failure) -> new Seeded(member, failure == null));
     return this;
   }
@@ -238,7 +239,7 @@ final class UserFollower extends AbstractBehavior<UserProtocol> {
             .handle(
                 (latest, failure) ->
                     failure == null
-                        ? request.result().complete(latest.ifChanged().orElseThrow().users())
+                        ? request.result().complete(latest.ifChanged().orElseThrow())
                         : request.result().completeExceptionally(TooFewNodes.noMajority("")));
     return this;
   }

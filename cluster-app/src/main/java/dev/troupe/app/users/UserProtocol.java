@@ -5,8 +5,6 @@ import dev.troupe.app.users.UserMachine.Latest;
 import dev.troupe.app.users.UserMachine.Read;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.net.users.User;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The messages of a node's actor for the users. Nodes are named by their addresses. */
@@ -47,7 +45,7 @@ interface UserProtocol {
     CompletableFuture<?> result();
   }
 
-  record ListUsers(CompletableFuture<List<User>> result) implements Request {}
+  record ListUsers(CompletableFuture<UserList> result) implements Request {}
 
   record ChangeUsers(
       UserChange change, ClusterUsers.Nodes nodes, CompletableFuture<ClusterUsers.Changed> result)

@@ -8,7 +8,6 @@ import dev.troupe.net.users.Verifier;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -19,25 +18,45 @@ final class UserRules {
   /** The whole list travels in one message. */
   private static final int MAX_BYTES = 600_000;
 
+  static final int MAX_SECRETS = 2;
+
   private static final int USER_BYTES = 100;
   private static final int SECRET_BYTES = 400;
   private static final int ITEM_BYTES = 10;
 
   private UserRules() {}
 
-  /** A seed file wins over a node's word that there are no users, but never over a user. */
+  /**
+   * A seed file wins over a node's word that there are no users, and over a seed that knows of
+   * fewer withdrawals, but never over a list that the cluster has changed.
+   */
   static UserList seeded(UserList list, UserList seed) {
+    if (list.isSeed()) {
+      Withdrawals known = list.withdrawals();
+      return seed.withdrawals().includes(known) && !known.includes(seed.withdrawals())
+          ? seed
+          : list;
+    }
     return !list.hasHadUsers() && seed.id() > list.id() ? seed : list;
   }
 
   static UserList decide(UserList list, UserChange change, long id) {
-    Map<String, User> users = new TreeMap<>();
-    list.users().forEach(user -> users.put(user.name(), user));
+    require(
+        change.kind() != UserChange.Kind.REPLACE || change.basis() == list.id(),
+        "the users have been changed meanwhile; repeat the restore with --resume");
+    Map<String, User> users = UserState.byName(list.users());
     change.users().forEach(given -> apply(users, change.kind(), given));
     require(bytes(users.values()) <= MAX_BYTES, "the list of users is full");
-    return change.users().isEmpty()
-        ? list
-        : new UserList(id, List.copyOf(users.values()), users.isEmpty());
+    List<User> next = List.copyOf(users.values());
+    if (!change.kind().isOfRestore()) {
+      Withdrawals made = Withdrawals.between(list.users(), next, id);
+      return new UserList(id, next, next.isEmpty(), list.withdrawals().and(made));
+    }
+    Withdrawals known = list.withdrawals().and(change.ofBackup());
+    if (!change.users().isEmpty()) {
+      return new UserList(id, next, false, known);
+    }
+    return list.hasHadUsers() ? new UserList(list.id(), next, list.open(), known) : list;
   }
 
   private static void apply(Map<String, User> users, UserChange.Kind kind, User given) {
@@ -45,6 +64,7 @@ final class UserRules {
     require(!name.startsWith("_"), "names that begin with _ are reserved");
     switch (kind) {
       case RESTORE -> users.putIfAbsent(name, given);
+      case REPLACE -> users.compute(name, (same, old) -> given.secrets().isEmpty() ? null : given);
       case ADD ->
           require(
               users.putIfAbsent(name, given) == null,
@@ -79,7 +99,7 @@ final class UserRules {
     List<Verifier> secrets = user.secrets();
     if (kind == UserChange.Kind.NEW_SECRET) {
       require(
-          secrets.size() < 2,
+          secrets.size() < MAX_SECRETS,
           user.name() + " has two secrets; `users drop-old-secret` ends the older one");
       secrets = Stream.concat(secrets.stream(), given.secrets().stream()).toList();
     } else if (kind == UserChange.Kind.DROP_OLD_SECRET && secrets.size() > 1) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.ServiceClient;
@@ -13,6 +14,7 @@ import dev.troupe.net.users.User;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -22,17 +24,22 @@ public final class UsersClient {
   /** The name of the routes, of their field in a node's status, and of their part of a backup. */
   public static final String NAME = "users";
 
+  /** A field in the status of the nodes that record them. */
+  public static final String KNOWS_WITHDRAWALS = "withdrawals";
+
   private final ServiceClient node;
+  private final NodeView chosen;
 
   /** Chooses a voter, because only voters know all nodes. */
   public UsersClient(KnownCluster cluster) {
-    NodeView chosen =
+    chosen =
         new StatusClient()
             .ask(cluster.places()).stream()
                 .filter(it -> it.reachable() && it.votes())
                 .max(
                     Comparator.comparing(UsersClient::isUpgraded)
                         .thenComparing(it -> it.services().path(NAME).hasNonNull("leader"))
+                        .thenComparing(UsersClient::knowsWithdrawals)
                         .thenComparing(NodeView::ready))
                 .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, "no voter answers here"));
     if (!isUpgraded(chosen)) {
@@ -50,6 +57,26 @@ public final class UsersClient {
     return node.call("/users/list").toString();
   }
 
+  private static boolean knowsWithdrawals(NodeView node) {
+    return node.status().orElseThrow().has(KNOWS_WITHDRAWALS);
+  }
+
+  /** All users with their hashes, and what was withdrawn. */
+  public LiveUsers live() throws IOException {
+    if (knowsWithdrawals(chosen)) {
+      return UserJson.read(node.call("/users/state").toString(), LiveUsers.class);
+    }
+    List<User> users = parse(export());
+    boolean neverHadUsers = users.isEmpty() && !chosen.services().has(NAME);
+    return new LiveUsers(
+        0, new UserState(users, neverHadUsers ? Withdrawals.NONE : Withdrawals.UNKNOWN), 0);
+  }
+
+  /** The user as whom the command logs in. */
+  public Optional<Credential> caller() {
+    return CommandUser.of(chosen.place()).flatMap(Credential::parse);
+  }
+
   /** Reads the result of {@link #export}. */
   public static List<User> parse(String json) {
     return List.of(UserJson.read(json, User[].class));
@@ -57,6 +84,11 @@ public final class UsersClient {
 
   /** Returns the names of the users that it has changed. */
   public List<String> change(UserChange change, Consumer<String> notes) throws IOException {
+    if (change.kind() == UserChange.Kind.REPLACE && !knowsWithdrawals(chosen)) {
+      throw new CommandFailure(
+          ExitCode.DEGRADED,
+          "the backup knows of access that was withdrawn; upgrade the nodes, so that it can be ended");
+    }
     JsonNode result =
         node.call("/users/change", UserJson.write(change).getBytes(UTF_8), progress -> {});
     result.path("notes").forEach(note -> notes.accept(note.asText()));

@@ -10,7 +10,7 @@ import dev.troupe.net.users.Verifier;
 final class UsersKryo implements KryoModule {
   @Override
   public int firstId() {
-    return 74_980;
+    return 74_979;
   }
 
   @Override
@@ -20,6 +20,7 @@ final class UsersKryo implements KryoModule {
 
   @Override
   public void register(KryoTable table) {
+    table.add(74_979, Withdrawals.Entry.class);
     table.add(74_980, User.class);
     table.add(74_981, Right.class);
     table.add(74_982, Verifier.class);
@@ -39,5 +40,6 @@ final class UsersKryo implements KryoModule {
     table.add(74_996, UserProtocol.Fetched.class);
     table.add(74_997, UserProtocol.Refresh.class);
     table.add(74_998, UserProtocol.Refreshed.class);
+    table.add(74_999, Withdrawals.class);
   }
 }

@@ -55,7 +55,7 @@ class FileSaveTest {
     }
 
     @Override
-    public void setAttributes(String path, Entry entry) {
+    public void finishFolder(Entry entry) {
       throw new UnsupportedOperationException();
     }
 

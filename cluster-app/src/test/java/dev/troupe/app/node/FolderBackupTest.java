@@ -165,6 +165,31 @@ class FolderBackupTest {
   }
 
   @Test
+  void aResumedRestoreLeavesNarrowedFoldersNarrow() throws Exception {
+    startAnew("one", "");
+    await(gfs().writeString("/pay/may", "1"));
+    await(gfs().setOwner("/pay", "leaver", "staff"));
+    await(gfs().setPermission("/pay", 0777));
+    Files.createDirectory(fs("/pay"));
+    Files.setPosixFilePermissions(fs("/pay"), PosixFilePermissions.fromString("rwxrwxrwx"));
+    syncFs();
+    troupe(0, "backup --only gfs,frangipani ~/bak");
+    await(gfs().delete("/pay/may", false));
+    await(gfs().setOwner("/pay", "ann", "staff"));
+    await(gfs().setPermission("/pay", 0700));
+    Files.setPosixFilePermissions(fs("/pay"), PosixFilePermissions.fromString("rwx------"));
+    syncFs();
+
+    troupe(0, "restore --resume ~/bak");
+    assertThat(await(gfs().stat("/pay/may")).length()).isEqualTo(1);
+    assertThat(await(gfs().stat("/pay")).attributes())
+        .extracting(it -> it.owner(), it -> it.permission())
+        .containsExactly("ann", 0700);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(fs("/pay"))))
+        .isEqualTo("rwx------");
+  }
+
+  @Test
   void laterBackupsCopyOnlyWhatIsNewAndTheLastOneIsRestored() throws Exception {
     startAnew("old", "");
     fill();

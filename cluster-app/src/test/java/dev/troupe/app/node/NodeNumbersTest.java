@@ -20,11 +20,14 @@ class NodeNumbersTest {
             "965 frangipani.HostKeyKeeper$Keys",
             "966 frangipani.HostKeyKeeper$Ask",
             "967 frangipani.HostKeyKeeper$Told",
+            "968 frangipani.HostKeyKeeper$Restore",
+            "969 frangipani.HostKeyKeeper$Restored",
             "970 node.StatusExchange$Ask",
             "971 node.StatusExchange$Told",
             "972 node.NonVoterList$Entry",
             "973 node.NonVoterList$Entries",
             "975 gfs.LostChunks",
+            "74979 users.Withdrawals$Entry",
             "74983 users.UserList",
             "74984 users.UserChange",
             "74985 users.UserChange$Kind",
@@ -40,6 +43,7 @@ class NodeNumbersTest {
             "74995 users.UserProtocol$Fetch",
             "74996 users.UserProtocol$Fetched",
             "74997 users.UserProtocol$Refresh",
-            "74998 users.UserProtocol$Refreshed");
+            "74998 users.UserProtocol$Refreshed",
+            "74999 users.Withdrawals");
   }
 }

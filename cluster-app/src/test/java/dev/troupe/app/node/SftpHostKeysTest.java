@@ -86,6 +86,37 @@ class SftpHostKeysTest {
     }
   }
 
+  @Test
+  void aRestoreReplacesTheKeysThatANewClusterHasDrawn(@TempDir Path second) throws Exception {
+    String backup = data.resolve("backup").toString();
+    List<String> pinned;
+    NodesInThisJvm.configure(data, "troupe.node.roles = [store, gfs, frangipani]");
+    NodesInThisJvm nodes = new NodesInThisJvm(data, 1, AllServices::start);
+    try {
+      nodes.remember();
+      new Commands(data).run(0, "backup", "--only", "frangipani", backup);
+      try (Socket socket = connect(nodes.places().get(0))) {
+        pinned = publicKeys(nodes.places().get(0), socket);
+      }
+    } finally {
+      nodes.stop();
+    }
+    NodesInThisJvm.configure(second, "troupe.node.roles = [store, gfs, frangipani]");
+    nodes = new NodesInThisJvm(second, 1, AllServices::start);
+    Place node = nodes.places().get(0);
+    try (Socket early = connect(node)) {
+      nodes.remember();
+      assertThat(publicKeys(node, early)).doesNotContainAnyElementsOf(pinned);
+      new Commands(second).run(0, "restore", backup);
+      try (Socket socket = connect(node)) {
+        assertThat(publicKeys(node, socket)).isEqualTo(pinned);
+      }
+      assertThat(node.data().resolve("frangipani/ssh_host_key.pub")).hasContent(pinned.get(0));
+    } finally {
+      nodes.stop();
+    }
+  }
+
   /** Empty while the node knows of none. */
   private static String masters(Place node) {
     try {

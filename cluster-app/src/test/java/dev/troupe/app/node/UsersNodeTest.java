@@ -90,9 +90,17 @@ class UsersNodeTest {
     assertThat(troupe.run(0, "backup", "--all", backup)).contains("2 users");
     troupe.run(0, "users", "remove", "ann");
     assertThat(status("GET /", basic(renewed))).isEqualTo(401);
+    assertThat(troupe.run(0, "restore", backup, "--only", "users"))
+        .contains("left out: user ann (was removed");
+    assertThat(status("GET /", basic(renewed))).isEqualTo(401);
     troupe.run(0, "users", "remove", "root", "--open");
     assertThat(status("GET /")).isEqualTo(200);
-    troupe.run(0, "restore", backup, "--only", "users");
+
+    nodes.stop();
+    wipe(0);
+    up(nodes);
+    assertThat(troupe.run(0, "restore", backup, "--only", "users"))
+        .contains("user root: added with --admin");
     assertThat(status("GET /")).isEqualTo(401);
     assertThat(status("GET /tree", basic(renewed))).isEqualTo(200);
     assertThat(troupe.run(0, "users", "list", "--json")).contains("[\"zookeeper\",\"gfs:/ann\"]");

@@ -59,6 +59,34 @@ class UserRulesTest {
   }
 
   @Test
+  void theRecordOfWithdrawalsIsBoundedAndSaysWhenItIsIncomplete() {
+    UserList list = BOTH;
+    for (int i = 0; i <= Withdrawals.MAX_ENTRIES; i++) {
+      assertThat(list.withdrawals().complete()).isTrue();
+      User keys = new User("bob", false, List.of(), List.of(), List.of("key" + i));
+      list = UserRules.decide(list, new UserChange(Kind.SET_KEYS, List.of(keys)), 10L + i);
+    }
+    assertThat(list.withdrawals().entries()).hasSize(Withdrawals.MAX_ENTRIES);
+    assertThat(list.withdrawals().complete()).isFalse();
+  }
+
+  @Test
+  void aListOfTheLastReleaseHasNoRecordUnlessItIsUnchanged() {
+    assertThat(new UserList(Long.MAX_VALUE / 4, BOTH.users(), false, null).withdrawals())
+        .isEqualTo(Withdrawals.UNKNOWN);
+    assertThat(new UserList(SEED.id(), SEED.users(), false, null)).isEqualTo(SEED);
+    assertThat(new UserList(1, List.of(), true, null)).isEqualTo(UserList.NONE);
+  }
+
+  @Test
+  void aRestoreReplacesOnlyTheListThatItHasRead() {
+    List<User> noAnn = List.of(new User("ann", false, List.of(), List.of(), List.of()));
+    UserChange change = new UserChange(Kind.REPLACE, noAnn, Withdrawals.NONE, SEED.id());
+    assertThatThrownBy(() -> UserRules.decide(BOTH, change, 9)).hasMessageContaining("meanwhile");
+    assertThat(UserRules.decide(SEED, change, 9)).isEqualTo(new UserList(9, List.of(), false));
+  }
+
+  @Test
   void aTruncatedListIsRefusedWithoutBeingQuoted() {
     String text = UserJson.write(BOTH.users());
     assertThat(text).doesNotContain("first", "second");

@@ -89,6 +89,7 @@ final class UserWorld {
   private final Set<String> upgraded = new TreeSet<>();
 
   private int calls;
+  private int removals;
 
   private UserWorld(Sim sim, boolean isUpgrade) {
     this.sim = sim;
@@ -163,10 +164,13 @@ final class UserWorld {
     nemesis.stop();
     sim.runFor(ofSeconds(15));
 
-    CompletableFuture<List<User>> last = new CompletableFuture<>();
+    CompletableFuture<UserList> last = new CompletableFuture<>();
     sim.node("n1").tell(new ListUsers(last));
-    List<User> users = sim.await(last, ofSeconds(10));
+    List<User> users = sim.await(last, ofSeconds(10)).users();
     assertThat(kept(users)).containsAll(acknowledged);
+    Withdrawals recorded = last.join().withdrawals();
+    assertThat(recorded.complete()).isTrue();
+    assertThat(recorded.of(CONTESTED).entries()).hasSizeGreaterThanOrEqualTo(removals);
     hosts.forEach(
         (node, host) ->
             assertThat(host.shown.map(UserList::users))
@@ -221,6 +225,7 @@ final class UserWorld {
         answer.whenComplete(
             (result, failure) -> {
               if (failure == null || failure.getCause() instanceof IllegalStateException) {
+                removals += failure == null && call.equals(Kind.REMOVE) ? 1 : 0;
                 operation.ok(failure == null && result, sim.now().toNanos());
               } else if (!failure.getMessage().contains("may still take effect")) {
                 operation.failed(sim.now().toNanos());
@@ -229,9 +234,10 @@ final class UserWorld {
   }
 
   private CompletableFuture<Boolean> exists(String voter) {
-    CompletableFuture<List<User>> result = new CompletableFuture<>();
+    CompletableFuture<UserList> result = new CompletableFuture<>();
     sim.node(voter).tell(new ListUsers(result));
-    return result.thenApply(all -> all.stream().anyMatch(it -> it.name().equals(CONTESTED)));
+    return result.thenApply(
+        all -> all.users().stream().anyMatch(it -> it.name().equals(CONTESTED)));
   }
 
   private CompletableFuture<ClusterUsers.Changed> change(
