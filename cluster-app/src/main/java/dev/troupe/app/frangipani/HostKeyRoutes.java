@@ -1,5 +1,9 @@
 package dev.troupe.app.frangipani;
 
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.node.LongCalls;
 import dev.troupe.app.node.LongCalls.Call;
@@ -39,11 +43,13 @@ public final class HostKeyRoutes implements AutoCloseable {
   private static final int MOST_BYTES = 1 << 20;
 
   private final LongCalls calls;
+  private final Executor blocking;
   private final ClusterHostKeys shared;
   private final HostKeyFolder folder;
 
   HostKeyRoutes(NodeContext node, ClusterHostKeys shared, HostKeyFolder folder) {
     this.calls = new LongCalls(node, NAME, false, failure -> 500);
+    this.blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
     this.shared = shared;
     this.folder = folder;
   }
@@ -54,16 +60,22 @@ public final class HostKeyRoutes implements AutoCloseable {
 
   private void save(Call call) throws IOException {
     var unused = call.body().readNBytes(MOST_BYTES);
-    call.answer(
-        Json.MAPPER
-            .createObjectNode()
-            .put(CLUSTER, folder.ofCluster())
-            .put(OWN, folder.own().orElse(null)));
+    answer(
+        call,
+        () ->
+            Json.MAPPER
+                .createObjectNode()
+                .put(CLUSTER, folder.ofCluster())
+                .put(OWN, folder.own().orElse(null)));
   }
 
-  /** Answers whether the node shows what it did at the backup. */
   private void restore(Call call) throws IOException {
     JsonNode keys = Json.MAPPER.readTree(call.body().readNBytes(MOST_BYTES));
+    answer(call, () -> take(keys));
+  }
+
+  /** Returns whether the node shows what it did at the backup. */
+  private boolean take(JsonNode keys) throws IOException {
     String cluster = HostKeyFolder.checked(keys.path(CLUSTER).asText());
     HostKeyKeeper.Restored now = shared.restore(cluster, keys.path(REPLACE).asBoolean());
     folder.replace(now.first().text(), now.chosen().text());
@@ -72,7 +84,21 @@ public final class HostKeyRoutes implements AutoCloseable {
         && now.chosen().text().equals(cluster)) {
       folder.offerOwn(keys.get(OWN).asText());
     }
-    call.answer(folder.shows(keys.hasNonNull(OWN) ? keys.get(OWN).asText() : cluster));
+    return folder.shows(keys.hasNonNull(OWN) ? keys.get(OWN).asText() : cluster);
+  }
+
+  /** Drawing keys or waiting for the masters may outlast the port's limit for a silent call. */
+  private void answer(Call call, Callable<Object> work) throws IOException {
+    CompletableFuture<Object> result = new CompletableFuture<>();
+    blocking.execute(
+        () -> {
+          try {
+            result.complete(work.call());
+          } catch (Exception e) {
+            result.completeExceptionally(e);
+          }
+        });
+    call.answer(call.await(result));
   }
 
   @Override
