@@ -74,9 +74,7 @@ record Entry(
     return first < 0 ? pieces.size() : first;
   }
 
-  /**
-   * The same with the owner, group and permission that a folder in GFS has, as far as they are set.
-   */
+  /** The same for a folder in GFS, which keeps the owner and group that it has. */
   Entry keeping(String itsOwner, String itsGroup, int itsPermission) {
     return new Entry(
         path,
@@ -84,13 +82,18 @@ record Entry(
         length,
         modified,
         accessed,
-        itsPermission >= 0 ? itsPermission : permission,
+        itsPermission >= 0 ? narrowing(itsPermission) : permission,
         itsOwner.isEmpty() ? owner : itsOwner,
         itsGroup.isEmpty() ? group : itsGroup,
         replication,
         chunkSize,
         target,
         pieces);
+  }
+
+  /** A folder's present permission, without the rights that this entry lacks. */
+  int narrowing(int present) {
+    return present & (permission | ~0777);
   }
 
   Entry at(String newPath, String newTarget) {

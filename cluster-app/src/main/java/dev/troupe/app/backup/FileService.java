@@ -56,8 +56,8 @@ interface FileService extends AutoCloseable {
   }
 
   /**
-   * Gives a folder the times of an entry. It gets the owner and permission only if a restore has
-   * left it without them, since its own may have been narrowed after the backup.
+   * Gives a folder the attributes of an entry. One that no restore has left unfinished keeps its
+   * owner and gains no right, since it may have been narrowed after the backup.
    */
   void finishFolder(Entry entry);
 

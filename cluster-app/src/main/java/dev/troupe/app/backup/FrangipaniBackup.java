@@ -210,13 +210,14 @@ final class FrangipaniBackup implements FileService {
 
   @Override
   public void finishFolder(Entry entry) {
-    if ((live.await(fs -> fs.stat(entry.path(), false)).mode() & 01777) == UNFINISHED) {
+    int mode = live.await(fs -> fs.stat(entry.path(), false)).mode() & 07777;
+    if ((mode & 01777) == UNFINISHED) {
       setAttributes(entry.path(), entry);
     } else {
-      Attributes times =
-          Attributes.ofTimes(
-              Instant.parse(entry.modified()), Instant.parse(entry.accessed()), null);
-      live.await(fs -> fs.setAttributes(entry.path(), false, times));
+      Instant modified = Instant.parse(entry.modified());
+      Instant accessed = Instant.parse(entry.accessed());
+      Attributes kept = new Attributes(entry.narrowing(mode), null, null, modified, accessed, null);
+      live.await(fs -> fs.setAttributes(entry.path(), false, kept));
     }
   }
 

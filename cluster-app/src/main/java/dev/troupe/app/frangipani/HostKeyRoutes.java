@@ -1,9 +1,5 @@
 package dev.troupe.app.frangipani;
 
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Callable;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.node.LongCalls;
 import dev.troupe.app.node.LongCalls.Call;
@@ -13,6 +9,10 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.frangipani.sftp.HostKeyFolder;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
