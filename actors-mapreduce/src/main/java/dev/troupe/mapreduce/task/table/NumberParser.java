@@ -23,11 +23,14 @@ final class NumberParser {
 
   private final Pattern grouped;
 
+  /** The file may be from a country that writes a thousand as 1.000. */
   private final boolean doubtsPoint;
 
-  /** With {@code doubtsPoint}, the file may be from a country that writes a thousand as 1.000. */
-  NumberParser(Parameters parameters, boolean doubtsPoint) {
-    this.doubtsPoint = doubtsPoint;
+  private final boolean csv;
+
+  NumberParser(Parameters parameters, Rows.Syntax syntax) {
+    doubtsPoint = syntax == Rows.Syntax.CSV_WITHOUT_COMMAS;
+    csv = syntax.isCsv();
     boolean comma = InputParameters.choice(parameters, MARK, "point", "comma").equals("comma");
     boolean named = parameters.asMap().containsKey(MARK);
     separator = named ? Pattern.compile("[" + (comma ? '.' : ',') + "\\h'’]") : null;
@@ -69,6 +72,9 @@ final class NumberParser {
           text, (grouped == null ? "is ambiguous; " : "does not fit " + MARK + "; ") + ADVICE);
     }
     throw BadValue.of(
-        text, "is no number; if it marks a missing value in CSV, say so with -D csv.null=...");
+        text,
+        csv
+            ? "is no number; if it marks a missing value in CSV, say so with -D csv.null=..."
+            : "is no number; declare the column as String");
   }
 }

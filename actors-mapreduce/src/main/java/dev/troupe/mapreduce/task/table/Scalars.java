@@ -28,7 +28,7 @@ final class Scalars {
 
   Scalars(Parameters parameters, Rows.Syntax syntax) {
     this.syntax = syntax;
-    numbers = new NumberParser(parameters, syntax == Rows.Syntax.CSV_WITHOUT_COMMAS);
+    numbers = new NumberParser(parameters, syntax);
     times = new TimeParser(parameters);
   }
 
