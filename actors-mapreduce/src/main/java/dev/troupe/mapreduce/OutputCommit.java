@@ -64,7 +64,7 @@ record OutputCommit(JobFiles files, String job, JobSpec spec) {
   /** Makes an attempt's draft its task's output. */
   CompletionStage<Done> commitTask(AttemptId attempt, Map<String, Long> counters) {
     if (EmptyParts.areAll(spec, counters)) {
-      return attempt.task().number() == 0
+      return attempt.task().number() == 0 && EmptyParts.keepOne(spec)
           ? files.move(JobPaths.draft(attempt), withoutRows() + partName(attempt.task()), true)
           : CompletableFuture.completedStage(Done.getInstance());
     } else if (!hasFolders()) {
@@ -83,7 +83,9 @@ record OutputCommit(JobFiles files, String job, JobSpec spec) {
 
   /** Makes the output appear, whole and at once. */
   CompletionStage<Done> commitJob(Map<String, Long> counters) {
-    if (EmptyParts.areAll(spec, counters)) {
+    if (EmptyParts.areAll(spec, counters) && !EmptyParts.keepOne(spec)) {
+      return files.makeFolder(spec.outputFolder());
+    } else if (EmptyParts.areAll(spec, counters)) {
       // A coordinator of 60466c04 has put all parts into the usual folder.
       return files
           .exists(JobPaths.output(job))

@@ -249,7 +249,7 @@ public final class LocalRunner {
   private void keepPart(Path output, Map<String, Long> ofTask, Path part) throws IOException {
     if (!EmptyParts.areAll(job, ofTask)) {
       move(output, part);
-    } else if (firstEmpty == null) {
+    } else if (firstEmpty == null && EmptyParts.keepOne(job)) {
       firstEmpty = part;
       Files.move(output, folder.resolve(EMPTY_PART));
     } else {

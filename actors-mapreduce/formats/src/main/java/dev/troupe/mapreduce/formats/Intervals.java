@@ -35,8 +35,9 @@ public final class Intervals {
 
   private static String monthsDaysMillis(byte[] bytes) {
     ByteBuffer parts = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    long months = Integer.toUnsignedLong(parts.getInt());
-    long days = Integer.toUnsignedLong(parts.getInt());
+    // The format says unsigned, but DataFusion stores negative ones, and nobody millions of years.
+    int months = parts.getInt();
+    int days = parts.getInt();
     Duration time = Duration.ofMillis(Integer.toUnsignedLong(parts.getInt()));
     return "P" + months + "M" + days + "D" + time.toString().substring("P".length());
   }

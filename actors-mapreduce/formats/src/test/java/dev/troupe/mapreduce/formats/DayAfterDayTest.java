@@ -60,11 +60,19 @@ class DayAfterDayTest {
   }
 
   private Path convert(String rows, String output, String... parameters) throws Exception {
+    warnings(rows, output, parameters);
+    return jobs.folder().resolve(output);
+  }
+
+  private List<String> warnings(String rows, String output, String... parameters) throws Exception {
     Map<String, String> all = map(parameters);
     all.put("output.kind", "parquet");
-    Path folder = jobs.folder().resolve(output);
-    LocalRunner.run(new Convert(), List.of(input(rows).toString()), folder.toString(), all);
-    return folder;
+    List<String> warnings = new ArrayList<>();
+    try (JobLoader loader = JobLoader.of(getClass().getClassLoader()).warningsTo(warnings::add)) {
+      String folder = jobs.folder().resolve(output).toString();
+      LocalRunner.toEnd(new Convert(), List.of(input(rows).toString()), folder, all, loader);
+    }
+    return warnings;
   }
 
   /** As the first file stores them. */
@@ -89,18 +97,42 @@ class DayAfterDayTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"day=%s", "2026-12-0%s", "year=202%1$s/day=%1$s"})
+  @ValueSource(
+      strings = {
+        "day=%s",
+        "2026-12-0%s",
+        "year=202%1$s/day=%1$s",
+        "202%1$s/12/0%1$s",
+        "2026120%s",
+        "day=%s/orders"
+      })
   void aDayGetsTheTypesOfTheOtherDays(String folder) throws Exception {
     convert("n,zip,id/1.5,01067,1", "t/" + folder.formatted(1));
-    Path second = convert("n,zip,id,more/2,10115,,x", "t/" + folder.formatted(2));
+    Path second = convert("N,zip,id,more/2,10115,,x", "t/" + folder.formatted(2));
 
-    assertThat(types(second)).containsExactly("n 38,18", "zip String", "id Long", "more String");
+    assertThat(types(second)).containsExactly("N 38,18", "zip String", "id Long", "more String");
     for (String id : List.of("0.5", "007")) {
       assertThatThrownBy(() -> convert("n,id/1," + id, "t/" + folder.formatted(3)))
           .hasMessageContainingAll("column id", id, second.toString(), "--type");
     }
     assertThat(types(convert("n/1", "t/" + folder.formatted(3), "output.types-like=")))
         .containsExactly("n Long");
+  }
+
+  @Test
+  void aDayWithoutRowsGivesTheOthersNoTypes() throws Exception {
+    assertThat(files(convert("id,total", "t/day=1"))).isEmpty();
+    assertThat(types(convert("id,total/1,9", "t/day=2"))).containsExactly("id Long", "total Long");
+    assertThat(types(convert("id,total", "t/day=3"))).containsExactly("id Long", "total Long");
+  }
+
+  @Test
+  void anotherDaysTypeMakesNoNumberOfAString() throws Exception {
+    convert("{'v':5}", "t/day=1");
+
+    assertThatThrownBy(() -> convert("{'v':'7'}", "t/day=2")).hasMessageContaining("is a string");
+    assertThat(types(convert("{'v':'7'}", "t/day=2", "output.type.v=long")))
+        .containsExactly("v Long");
   }
 
   @Test
@@ -131,16 +163,15 @@ class DayAfterDayTest {
 
   @Test
   void typesThatRestOnOneDaysValuesAreWarnedOf() throws Exception {
-    Path input = input("id,n,zip,city,total/1,2,01067,Rome,1.5/2,n.a.,10115,Oslo,2/3,4,10115,7,3");
-    Map<String, String> parameters = map("output.kind=parquet", "output.type.zip=string");
-    List<String> warnings = new ArrayList<>();
-    try (JobLoader loader = JobLoader.of(getClass().getClassLoader()).warningsTo(warnings::add)) {
-      LocalRunner.toEnd(
-          new Convert(), List.of(input.toString()), input + "-out", parameters, loader);
-    }
+    String rows =
+        "id,n,zip,city,total,third/1,2,01067,Rome,1.5,0.3333333333333333/2,n.a.,10115,Oslo,2,1/3,4,10115,7,3,1";
 
-    assertThat(warnings).hasSize(2);
-    assertThat(String.join("\n", warnings)).contains("types to id (Long);", "values: n ('n.a.');");
+    assertThat(warnings(rows, "t/day=1", "output.type.zip=string"))
+        .satisfiesExactlyInAnyOrder(
+            text -> assertThat(text).contains("types to id (Long), third (BigDecimal);"),
+            text -> assertThat(text).contains("values: n ('n.a.');"));
+    assertThat(warnings("id,n/1,2", "t/day=2"))
+        .satisfiesExactly(text -> assertThat(text).contains("the numbers of n become strings"));
   }
 
   @Test
@@ -189,7 +220,8 @@ class DayAfterDayTest {
       assertThat(lines(jobs.run(new Sales(), day.getParent())))
           .containsExactly(json("{'day':'2026-12-01','total':5}"));
     }
-    assertThat(types(convert(rows, "day=other/result"))).hasSize(2);
+    assertThat(types(convert(rows, "day=2026-12-02/result"))).hasSize(2);
+    assertThat(types(convert(rows, "u/day=20261201"))).hasSize(2);
     assertThatThrownBy(() -> convert(rows, "t/day=2026-12-02"))
         .hasMessageContainingAll("column day", "2026-12-01", "output.folders-by=day");
   }

@@ -17,6 +17,7 @@ import dev.troupe.mapreduce.task.type.Codecs;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -135,6 +136,13 @@ class ExactValuesTest {
     assertThat(
             lines(jobs.convert(file, "output.kind=csv", "input.timestamp-format=dd.MM.YYYY HH:mm")))
         .containsExactly("at", "01.02.2026 10:30");
+  }
+
+  @Test
+  void aNegativeIntervalKeepsItsSign() {
+    byte[] stored = HexFormat.of().parseHex("01000000ffffffff00000000");
+
+    assertThat(Intervals.MONTHS_DAYS_MILLIS.ofBytes().apply(stored)).isEqualTo("P1M-1DT0S");
   }
 
   @Test

@@ -92,7 +92,7 @@ class WholeTableTest {
     ".hoodie/hoodie.properties,Hudi",
     "metadata/v2.metadata.json,Iceberg",
     "metadata/00001-" + ID + ".gz.metadata.json,Iceberg",
-    "snapshot/LATEST,Paimon",
+    "manifest/manifest-list-" + ID + "-0,Paimon",
     "_spark_metadata/0,Spark's streaming"
   })
   void aTableWithALogIsRefusedFromAboveAndFromWithin(String log, String format) throws Exception {
@@ -130,6 +130,15 @@ class WholeTableTest {
 
     assertThat(lines(jobs.convert(input, TO_JSON))).containsExactly(json("{'score':1,'_day':1}"));
     assertThat(counters(new Scores(), input)).containsEntry(Counters.HIDDEN_FILES, 2L);
+  }
+
+  @Test
+  void aFolderTellsAnEmptyStringFromNone() throws Exception {
+    jobs.file("in/text=/a", "score\n1\n");
+    jobs.file("in/text=__HIVE_DEFAULT_PARTITION__/a", "score\n2\n");
+
+    assertThat(lines(jobs.convert(jobs.folder().resolve("in"), TO_JSON)))
+        .containsExactly(json("{'score':1,'text':''}"), json("{'score':2,'text':null}"));
   }
 
   @ParameterizedTest
@@ -175,6 +184,10 @@ class WholeTableTest {
         "Rome,2026-12-01,1.5/Oslo,2026-12-02,2#csv.header=false",
         "1,2,3/4,5,6#csv.header=false",
         "Rome,17#csv.header=false",
+        "1,2026-12-01,A7/2,2026-12-02,12/3,2026-12-03,13#csv.header=false",
+        "Rome,2000/Oslo,1500#csv.header=false",
+        "Rome,$12.50/Oslo,$3.00#csv.header=false",
+        "Sales report,December 2026/name,total/A,$1/B,$2#csv.skip-lines",
         "city,total/Rome,1/city,total/Oslo,2#repeats the header"
       })
   void aFirstRowThatMayBeNoHeaderIsNotGuessed(String rows, String advice) throws Exception {
@@ -202,6 +215,10 @@ class WholeTableTest {
         "city,country,/Rome,Italy,/Oslo,Norway,",
         "city,total/Rome,NA/Oslo,1/Bern,2",
         "city,code/Rome,x/Oslo,1/Bern,y/Graz,2",
+        "city,zip/London,SW1A 1AA/Berlin,10115/Paris,75001",
+        "name,age/Bob,unknown/Al,30/Cy,41",
+        "shop,Q1,Q2/a,1,2",
+        "agent/a (X11; Linux)/b (Mac; Intel)",
         "tags/a|b/c"
       })
   void anUnusualHeaderIsTaken(String rows) throws Exception {

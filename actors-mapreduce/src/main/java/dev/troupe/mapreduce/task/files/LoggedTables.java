@@ -43,7 +43,7 @@ final class LoggedTables {
           new Log("Spark's streaming", "_spark_metadata"),
           new Log(
               "Iceberg", "metadata", "(v\\d+|\\d+-" + UUID + ")(\\.gz)?\\.metadata\\.json(\\.gz)?"),
-          new Log("Paimon", "snapshot", "LATEST|EARLIEST"));
+          new Log("Paimon", "manifest", "manifest-list-" + UUID + "-\\d+"));
 
   /** DuckLake has its log in a database, so only the names of its files tell it. */
   private static final Pattern DUCK_LAKE =

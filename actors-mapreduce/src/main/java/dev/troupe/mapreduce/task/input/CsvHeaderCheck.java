@@ -29,11 +29,13 @@ final class CsvHeaderCheck {
 
   /** What a field looks like. The first that fits counts. */
   private enum Shape {
-    MISSING("(?i)|-|\\?|na|n/a|#n/a|nan|null|none|\\\\n"),
+    MISSING("(?i)|-|\\?|na|n/a|#n/a|nan|null|none|unknown|missing|\\\\n"),
     YEAR("(19|20)\\d\\d"),
     TIME("\\d{1,4}[-/.]\\d\\d?[-/.]\\d{1,4}([ T]\\d.*)?|\\d\\d?:\\d\\d[\\d:.]*"),
-    NUMBER("[-+]?[.,]?\\d[\\d.,]*([eE][-+]?\\d+)?"),
+    NUMBER("[-+]?\\p{Sc}?[.,]?\\d[\\d.,]*([eE][-+]?\\d+| ?[\\p{Sc}%])?"),
     BOOLEAN("(?i)true|false"),
+    /** A name such as Q1, or a value such as A7. */
+    CODE("(?s).*\\d.*"),
     TEXT("(?s).*");
 
     private final Pattern pattern;
@@ -54,14 +56,17 @@ final class CsvHeaderCheck {
 
     /** Reports name their columns by year. */
     boolean isName() {
-      return this == TEXT || this == YEAR;
+      return this == TEXT || this == CODE || this == YEAR;
     }
   }
 
   private final List<String> header;
   private final List<List<Shape>> rows = new ArrayList<>();
 
-  /** For each row, how often its text has each of the other separators; none if it is quoted. */
+  /**
+   * For each row, how often its text has each of the other separators; none if it is quoted or
+   * prose.
+   */
   private final List<List<Long>> separators = new ArrayList<>();
 
   private int width;
@@ -76,7 +81,9 @@ final class CsvHeaderCheck {
     rows.add(fields.stream().map(Shape::of).toList());
     width = Math.max(width, fields.size());
     separators.add(
-        header.size() > 1 || (fields.size() == 1 && !fields.get(0).equals(text))
+        header.size() > 1
+                || text.contains("; ")
+                || (fields.size() == 1 && !fields.get(0).equals(text))
             ? List.of()
             : OTHER_SEPARATORS
                 .chars()
@@ -101,6 +108,7 @@ final class CsvHeaderCheck {
         header.size() > 1
             && IntStream.range(0, header.size())
                 .allMatch(i -> header.get(i).equals(i == 0 ? "" : String.valueOf(i - 1)));
+    long years = header.stream().filter(name -> Shape.of(name) == Shape.YEAR).count();
     boolean anyValue = false;
     for (int column = 0; column < header.size() && !ofPandas; column++) {
       Shape name = Shape.of(header.get(column));
@@ -108,7 +116,8 @@ final class CsvHeaderCheck {
       if (values.isEmpty()) {
         anyValue |= name != Shape.MISSING && !name.isName();
       } else if (isTyped(values) && name != Shape.MISSING) {
-        if (name == Shape.YEAR && values.contains(Shape.NUMBER)) {
+        if (name == Shape.CODE
+            || (name == Shape.YEAR && years > 1 && values.contains(Shape.NUMBER))) {
           continue;
         } else if (!isTyped(with(values, name))) {
           return false;
@@ -134,8 +143,10 @@ final class CsvHeaderCheck {
     }
     long dates = header.stream().filter(name -> Shape.of(name) == Shape.TIME).count();
     return IntStream.range(0, width)
-        .filter(column -> shape(row, column) == Shape.TEXT)
-        .anyMatch(column -> dates == 1 || lacksName(column) || namesValues(row, column));
+        .anyMatch(
+            column ->
+                (shape(row, column) == Shape.TEXT && (dates == 1 || namesValues(row, column)))
+                    || (shape(row, column).isName() && lacksName(column)));
   }
 
   /** A title has no separator, so each row of the table below it would be one field. */
@@ -188,6 +199,6 @@ final class CsvHeaderCheck {
 
   private static boolean isTyped(Set<Shape> shapes) {
     return shapes.equals(EnumSet.of(Shape.YEAR, Shape.NUMBER))
-        || (shapes.size() == 1 && !shapes.contains(Shape.TEXT));
+        || (shapes.size() == 1 && !shapes.contains(Shape.TEXT) && !shapes.contains(Shape.CODE));
   }
 }

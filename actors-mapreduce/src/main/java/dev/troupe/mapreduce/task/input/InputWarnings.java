@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.input;
 
+import dev.troupe.mapreduce.task.table.ColumnWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,8 +15,6 @@ public final class InputWarnings {
   static final String DOUBTFUL_HEADERS = "files whose first row may be no header";
   static final String REPEATED_HEADERS = "rows that repeat the header";
 
-  private static final String INFERRED = "typed by their values: ";
-  private static final String STRINGS = "strings because of: ";
   private static final String BINARY = "binary file read as text: ";
 
   /** A counter's name is short. */
@@ -31,22 +30,6 @@ public final class InputWarnings {
         + (path.length() <= LONGEST_PATH
             ? path
             : "..." + path.substring(path.length() - LONGEST_PATH));
-  }
-
-  /** The counter that names the columns whose types another day's values may change. */
-  public static String inferred(String columns) {
-    return INFERRED + shortened(columns);
-  }
-
-  /** The counter that names the columns which single values have made strings. */
-  public static String strings(String columns) {
-    return STRINGS + shortened(columns);
-  }
-
-  private static String shortened(String columns) {
-    return columns.length() <= LONGEST_PATH
-        ? columns
-        : columns.substring(0, columns.offsetByCodePoints(LONGEST_PATH, -1)) + "...";
   }
 
   /** Whether the counter is one of these, which have a limit of their own. */
@@ -99,20 +82,7 @@ public final class InputWarnings {
       warnings.add(
           "rows that repeat the header were read as data; -D csv.header=true ends this warning");
     }
-    for (String name : counters.keySet()) {
-      if (name.startsWith(INFERRED)) {
-        warnings.add(
-            "other values may give other types to "
-                + name.substring(INFERRED.length())
-                + "; --type NAME=TYPE or --like TABLE keeps them the same from run to run");
-      } else if (name.startsWith(STRINGS)) {
-        warnings.add(
-            "these columns become strings because of such values: "
-                + name.substring(STRINGS.length())
-                + "; -D csv.null, input.decimal or input.date-format says what they mean, and"
-                + " --type NAME=string ends this warning");
-      }
-    }
+    counters.keySet().forEach(name -> ColumnWarning.text(name).ifPresent(warnings::add));
     return warnings;
   }
 }

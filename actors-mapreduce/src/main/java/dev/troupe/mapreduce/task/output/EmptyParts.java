@@ -3,14 +3,15 @@ package dev.troupe.mapreduce.task.output;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.table.Convert;
+import dev.troupe.mapreduce.task.table.OtherDays;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.Map;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * Decides which parts stay out of an output. Readers find the types of CSV and JSON in the values,
- * so a part without rows would make text of the others' numbers, or be refused. Only a table
- * without any row keeps its first part, which has the header.
+ * Decides which parts stay out of an output. Where the types come from the values, a part without
+ * rows has none: readers then take the other parts' numbers for text, or refuse the table.
  */
 @InternalApi
 public final class EmptyParts {
@@ -22,6 +23,13 @@ public final class EmptyParts {
     String rows = job.isMapOnly() ? Counters.MAP_OUTPUT_RECORDS : Counters.REDUCE_OUTPUT_RECORDS;
     return Long.valueOf(0).equals(counters.get(rows))
         && TableParameters.folders(job).isEmpty()
-        && TableParameters.output(job).filter(kind -> kind != OutputKind.PARQUET).isPresent();
+        && TableParameters.output(job)
+            .filter(kind -> kind != OutputKind.PARQUET || Convert.findsTypes(job))
+            .isPresent();
+  }
+
+  /** Whether an output without rows keeps its first part, to show its columns. */
+  public static boolean keepOne(JobSpec job) {
+    return !OtherDays.areBeside(job);
   }
 }

@@ -15,11 +15,13 @@ record AnyRow(List<Column> columns, List<Scalars> sources, Object[] values) {
   Map<String, Object> toMap() {
     Map<String, Object> fields = new LinkedHashMap<>();
     for (int i = 0; i < values.length; i++) {
-      fields.put(
-          columns.get(i).name(),
-          "".equals(values[i]) && sources.get(i).syntax.isCsv() ? null : values[i]);
+      fields.put(columns.get(i).name(), "".equals(values[i]) && isOfCsv(i) ? null : values[i]);
     }
     return fields;
+  }
+
+  private boolean isOfCsv(int column) {
+    return sources.get(column).syntax.isCsv() && sources.get(column).syntax != Rows.Syntax.FOLDER;
   }
 
   /** A record of the declared types, and of the values' own where the file declares none. */

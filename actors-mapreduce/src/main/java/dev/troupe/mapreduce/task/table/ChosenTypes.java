@@ -4,10 +4,11 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -132,13 +133,29 @@ final class ChosenTypes {
       found.children().forEach(part -> parts.add(like(part, other.child(parts.size()), whole)));
       return Column.of(found.name(), found.kind(), parts);
     }
-    Map<String, Column> others = new LinkedHashMap<>();
-    other.children().forEach(field -> others.put(field.name(), field));
-    Map<String, Column> fields = new LinkedHashMap<>(whole ? others : Map.of());
+    List<Column> fields = new ArrayList<>(whole ? other.children() : List.of());
     for (Column field : found.children()) {
-      Column same = others.get(field.name());
-      fields.put(field.name(), same == null ? field : like(field, same, whole));
+      Optional<Column> same = namesake(other, field.name());
+      Column typed = same.map(type -> like(field, type, whole)).orElse(field);
+      // Another column of this table may have that very name.
+      boolean takesPlace =
+          whole
+              && same.flatMap(type -> namesake(found, type.name()))
+                  .filter(field::equals)
+                  .isPresent();
+      if (takesPlace) {
+        fields.set(other.children().indexOf(same.get()), typed);
+      } else {
+        fields.add(typed);
+      }
     }
-    return Column.of(found.name(), Kind.RECORD, List.copyOf(fields.values()));
+    return Column.of(found.name(), Kind.RECORD, fields);
+  }
+
+  /** DuckDB and Spark take names for one that differ only in case. */
+  static Optional<Column> namesake(Column record, String name) {
+    return record.children().stream()
+        .filter(field -> field.name().equalsIgnoreCase(name))
+        .min(Comparator.comparing(field -> !field.name().equals(name)));
   }
 }

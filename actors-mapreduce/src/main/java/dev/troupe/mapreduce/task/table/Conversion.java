@@ -51,7 +51,7 @@ record Conversion(Scalars scalars, Aim aim) {
     Kind kind = column.kind();
     if (value instanceof String text && scalars.syntax.isCsv()) {
       return (kind == Kind.STRING || kind == Kind.BYTES)
-          ? text.isEmpty() && column.optional()
+          ? text.isEmpty() && column.optional() && scalars.syntax != Rows.Syntax.FOLDER
           : text.isBlank();
     }
     return value == null
@@ -72,6 +72,12 @@ record Conversion(Scalars scalars, Aim aim) {
 
   /** A double may round, and a code become a number, only where the user has chosen that type. */
   private Object scalar(Object value, Column column) {
+    if (aim == Aim.FOUND
+        && value instanceof String
+        && !scalars.syntax.isCsv()
+        && (column.kind().isNumber() || column.kind() == Kind.BOOLEAN)) {
+      throw BadValue.of(value, "is a string, and would not stay one in a " + column.typeName());
+    }
     Object converted = scalars.convert(value, column.kind());
     if (aim == Aim.FOUND && converted instanceof Number number && !number.equals(value)) {
       if (value instanceof String text && TypeInference.isCode(text, scalars)) {

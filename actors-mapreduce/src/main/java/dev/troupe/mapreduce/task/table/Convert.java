@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Nothing;
@@ -14,6 +15,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.task.ChainRun;
+import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.SideFiles;
@@ -41,7 +43,7 @@ public final class Convert implements Chain {
   public static final String LIKE = "output.types-like";
 
   /** The chain's own output, which its last job does not know otherwise. */
-  static final String OUTPUT_FOLDER = "job.convert.output";
+  private static final String OUTPUT_FOLDER = "job.convert.output";
 
   /** The file whose types the output gets. */
   private static final String MODEL = "job.convert.model";
@@ -103,6 +105,16 @@ public final class Convert implements Chain {
     return Optional.of(files.get(files.size() - 1));
   }
 
+  /** Where the job's files will be in the end. */
+  static String outputFolder(JobSpec job) {
+    return job.parameters().getOrDefault(OUTPUT_FOLDER, job.outputFolder());
+  }
+
+  /** Whether the job writes types that no other table has given. */
+  public static boolean findsTypes(JobSpec job) {
+    return job.parameters().containsKey(OUTPUT_FOLDER) && !job.parameters().containsKey(MODEL);
+  }
+
   private static String result(Steps.Step step) {
     return step.folder() + "/" + LocalRunner.partName(0);
   }
@@ -150,7 +162,7 @@ public final class Convert implements Chain {
             switch (row.sources().get(0).syntax) {
               case BINARY -> Source.DECLARED;
               case JSON -> Source.JSON;
-              case CSV, CSV_WITHOUT_COMMAS -> Source.CSV;
+              case CSV, CSV_WITHOUT_COMMAS, FOLDER -> Source.CSV;
             };
       }
     }
@@ -158,7 +170,9 @@ public final class Convert implements Chain {
     @Override
     public void end(Context<Nothing, String> context) {
       context.emit(
-          Nothing.NOTHING, new FileColumns(found, context.file(), source, odd.found()).toJson());
+          Nothing.NOTHING,
+          new FileColumns(found, context.file(), source, odd.found(), odd.longFractions())
+              .toJson());
     }
   }
 
@@ -205,13 +219,8 @@ public final class Convert implements Chain {
       if (row.children().isEmpty()) {
         throw new InvalidJobException("the input has no header and no row, so it has no columns");
       }
-      List<String> modelled = ColumnNames.of(model.children());
-      List<Column> open =
-          row.children().stream()
-              .filter(column -> !modelled.contains(column.name()) && !chosen.covers(column.name()))
-              .toList();
       found
-          .warnings(open, parameters.asMap().containsKey(STORES_TYPES))
+          .warnings(model, chosen, parameters.asMap().containsKey(STORES_TYPES))
           .forEach(counter -> context.count(counter, 1));
       context.emit(
           PlainText.json(TypeInference.settled(chosen.applyTo(row)).toPlain()), Nothing.NOTHING);
@@ -256,10 +265,18 @@ public final class Convert implements Chain {
               new Conversion(row.sources().get(i), aims.get(place))
                   .field(row.values()[i], columns.get(place));
         } catch (BadValue e) {
-          throw e.followedBy(advice(context.parameters(), aims.get(place)));
+          throw misfit(e.followedBy(advice(context.parameters(), aims.get(place))), context);
         }
       }
       context.emit(values, Nothing.NOTHING);
+    }
+
+    /** Only a mapper's own exception can be skipped, but that costs attempts and shows a trace. */
+    private static RuntimeException misfit(BadValue value, Context<?, ?> context) {
+      return context.parameters().get("job.skip-bad-records", "").equals("true")
+          ? value
+          : new FaultException(
+              Fault.of(Fault.Kind.BAD_INPUT, context.file() + ": " + value.getMessage()), value);
     }
 
     private static String advice(Parameters parameters, Conversion.Aim aim) {

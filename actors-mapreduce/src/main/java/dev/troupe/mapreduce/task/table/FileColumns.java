@@ -11,9 +11,10 @@ import java.util.TreeMap;
  * The columns of one file, as they travel between the tasks of {@link Convert}.
  *
  * @param row a record of the file's columns, and of its folders'
- * @param odd see {@link OddValues}
+ * @param odd see {@link OddValues}, like {@code longFractions}
  */
-record FileColumns(Column row, String path, Source source, Map<String, String> odd) {
+record FileColumns(
+    Column row, String path, Source source, Map<String, String> odd, List<String> longFractions) {
 
   /** Where the types come from. */
   enum Source {
@@ -29,14 +30,14 @@ record FileColumns(Column row, String path, Source source, Map<String, String> o
   /** The row comes first, so that a worker of 60466c04 reads it as a {@link Column}. */
   String toJson() {
     List<Object> plain = new ArrayList<>(row.toPlain());
-    plain.addAll(List.of(path, source.name(), odd));
+    plain.addAll(List.of(path, source.name(), odd, longFractions));
     return PlainText.json(plain);
   }
 
   static FileColumns parse(String text) {
     JsonValue json = JsonValue.parse(text);
     if (json.get(PATH_AT).isNull()) {
-      return new FileColumns(Column.parse(json), "", Source.DECLARED, Map.of());
+      return new FileColumns(Column.parse(json), "", Source.DECLARED, Map.of(), List.of());
     }
     Map<String, String> odd = new TreeMap<>();
     json.get(PATH_AT + 2).asMap().forEach((name, value) -> odd.put(name, value.asString()));
@@ -44,7 +45,8 @@ record FileColumns(Column row, String path, Source source, Map<String, String> o
         Column.parse(json),
         json.get(PATH_AT).asString(),
         Source.valueOf(json.get(PATH_AT + 1).asString()),
-        odd);
+        odd,
+        json.get(PATH_AT + 3).asList().stream().map(JsonValue::asString).toList());
   }
 
   /** Those that do not stand in the names of its folders. */

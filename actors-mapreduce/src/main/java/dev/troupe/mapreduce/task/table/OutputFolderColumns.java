@@ -23,26 +23,25 @@ public final class OutputFolderColumns {
 
   /** For a file that would have these columns. It keeps at least one. */
   public OutputFolderColumns(JobSpec job, List<Column> columns) {
-    folder = job.parameters().getOrDefault(Convert.OUTPUT_FOLDER, job.outputFolder());
+    folder = Convert.outputFolder(job);
     Map<String, String> values = FolderColumns.atEndOf(folder);
     for (int i = 0; i < columns.size() && given.size() < columns.size() - 1; i++) {
       Column column = columns.get(i);
       for (Map.Entry<String, String> value : values.entrySet()) {
         if (value.getKey().equalsIgnoreCase(column.name()) && !has(i)) {
-          given.add(new Given(i, column.name(), typed(value.getValue(), column)));
+          add(i, column, value.getValue());
         }
       }
     }
   }
 
-  /** The text itself if it has not the column's type, so that it equals no value. */
-  private static Object typed(String text, Column column) {
+  private void add(int index, Column column, String text) {
     try {
-      return text == null
-          ? null
-          : new Scalars(new Parameters(Map.of()), Rows.Syntax.CSV).convert(text, column.kind());
-    } catch (BadValue e) {
-      return text;
+      Scalars scalars = new Scalars(new Parameters(Map.of()), Rows.Syntax.FOLDER);
+      Object value = text == null ? null : scalars.convert(text, column.kind());
+      given.add(new Given(index, column.name(), value));
+    } catch (BadValue otherType) {
+      // A folder such as day=20261201 could not give the column back.
     }
   }
 
@@ -59,7 +58,7 @@ public final class OutputFolderColumns {
     for (Given one : given) {
       Object value = row[one.index()];
       boolean same =
-          value instanceof BigDecimal number && one.value() instanceof BigDecimal other
+          (value instanceof BigDecimal number && one.value() instanceof BigDecimal other)
               ? number.compareTo(other) == 0
               : Objects.deepEquals(value, one.value());
       if (!same) {

@@ -95,7 +95,7 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   Scalars ofFolders() {
     Map<String, String> others = new HashMap<>(parameters.asMap());
     others.remove(NumberParser.MARK);
-    return new Scalars(new Parameters(others), Rows.Syntax.CSV);
+    return new Scalars(new Parameters(others), Rows.Syntax.FOLDER);
   }
 
   @Override

@@ -24,10 +24,12 @@ public interface Rows extends RecordReader<Long, Object[]> {
     JSON,
     CSV,
     /** CSV with another separator, as countries with a decimal comma write it. */
-    CSV_WITHOUT_COMMAS;
+    CSV_WITHOUT_COMMAS,
+    /** Like CSV, but a missing value has a name of its own, so a string may be empty. */
+    FOLDER;
 
     boolean isCsv() {
-      return this == CSV || this == CSV_WITHOUT_COMMAS;
+      return this != BINARY && this != JSON;
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.FileColumns.Source;
 import java.util.ArrayList;
@@ -11,8 +10,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Merges the columns of a table's files, and refuses a file that is no part of that table. */
 final class TableColumns {
@@ -24,6 +24,7 @@ final class TableColumns {
   private final List<Group> groups = new ArrayList<>();
   private final Set<String> inferred = new HashSet<>();
   private final Map<String, String> odd = new HashMap<>();
+  private final Set<String> longFractions = new HashSet<>();
   private Column ofRows = TypeInference.NO_COLUMNS;
   private Column ofHeaders = TypeInference.NO_COLUMNS;
 
@@ -39,6 +40,7 @@ final class TableColumns {
       ofHeaders = TypeInference.merge(ofHeaders, file.row());
       return;
     }
+    longFractions.addAll(file.longFractions());
     file.odd().forEach(odd::putIfAbsent);
     ofRows = TypeInference.merge(ofRows, file.row());
     if (!file.path().isEmpty() && !file.own().isEmpty()) {
@@ -77,26 +79,32 @@ final class TableColumns {
     return ofRows.children().isEmpty() ? ofHeaders : ofRows;
   }
 
-  /** The counters that warn of these columns, whose types nobody has chosen. */
-  List<String> warnings(List<Column> open, boolean storesTypes) {
-    String changing =
-        open.stream()
-            .filter(column -> storesTypes && inferred.contains(column.name()) && mayChange(column))
-            .map(column -> column.name() + " (" + column.typeName() + ")")
-            .collect(Collectors.joining(", "));
-    String strings =
-        open.stream()
-            .filter(column -> odd.containsKey(column.name()))
-            .map(column -> column.name() + " ('" + odd.get(column.name()) + "')")
-            .collect(Collectors.joining(", "));
-    List<String> counters = new ArrayList<>();
-    if (!changing.isEmpty()) {
-      counters.add(InputWarnings.inferred(changing));
+  /** The counters that warn of columns whose types the user has not chosen. */
+  List<String> warnings(Column model, ChosenTypes chosen, boolean storesTypes) {
+    List<String> changing = new ArrayList<>();
+    List<String> strings = new ArrayList<>();
+    List<String> stringsOfModel = new ArrayList<>();
+    for (Column column : row().children()) {
+      String name = column.name();
+      Optional<Column> given = ChosenTypes.namesake(model, name);
+      if (chosen.covers(name) || !inferred.contains(name)) {
+        continue;
+      } else if (given.isPresent()) {
+        if (given.get().kind() == Kind.STRING && column.kind().isNumber()) {
+          stringsOfModel.add(name);
+        }
+      } else if (odd.containsKey(name)) {
+        strings.add(name + " ('" + odd.get(name) + "')");
+      } else if (storesTypes && (mayChange(column) || longFractions.contains(name))) {
+        changing.add(name + " (" + column.typeName() + ")");
+      }
     }
-    if (!strings.isEmpty()) {
-      counters.add(InputWarnings.strings(strings));
-    }
-    return counters;
+    return Stream.of(
+            ColumnWarning.CHANGING.counter(changing),
+            ColumnWarning.STRINGS.counter(strings),
+            ColumnWarning.STRINGS_OF_MODEL.counter(stringsOfModel))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Whole numbers may get fractions on another day, and a column without values any type. */
