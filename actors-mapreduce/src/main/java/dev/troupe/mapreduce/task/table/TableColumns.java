@@ -89,7 +89,8 @@ final class TableColumns {
       Optional<Column> given = ChosenTypes.namesake(model, name);
       if (chosen.covers(name) || !inferred.contains(name)) {
         continue;
-      } else if (given.isPresent()) {
+      }
+      if (given.isPresent()) {
         if (given.get().kind() == Kind.STRING && column.kind().isNumber()) {
           stringsOfModel.add(name);
         }
