@@ -31,6 +31,12 @@ sealed interface Command {
   /** {@code readOnly} is null where the client says nothing. */
   record Begin(String sql, Boolean readOnly) implements Command {}
 
+  /** A BEGIN that has failed in its syntax. It fails when it runs, as any other BEGIN does. */
+  record MistakenBegin(PgError error) implements Command {}
+
+  /** A statement that asks for what is so already. */
+  record Done(String tag) implements Command {}
+
   record Commit() implements Command {}
 
   record Rollback() implements Command {}

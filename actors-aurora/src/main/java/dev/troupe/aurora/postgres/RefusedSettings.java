@@ -19,11 +19,19 @@ final class RefusedSettings {
           Variables.READ_ONLY);
 
   private final SortedSet<String> names = new TreeSet<>();
+  private final Set<String> ofTransaction = new TreeSet<>();
 
-  void add(String name) {
-    if (DECISIVE.contains(name)) {
-      names.add(name);
+  void add(String name, boolean inTransaction) {
+    if (DECISIVE.contains(name) && names.add(name) && inTransaction) {
+      ofTransaction.add(name);
     }
+  }
+
+  void transactionEnds(boolean commit) {
+    if (!commit) {
+      names.removeAll(ofTransaction);
+    }
+    ofTransaction.clear();
   }
 
   /** Whether it had been refused. */

@@ -161,13 +161,17 @@ final class Runner {
     if (command instanceof Command.Begin begin) {
       transaction.begin(begin);
       return "BEGIN";
+    } else if (command instanceof Command.MistakenBegin begin) {
+      throw transaction.refuse(begin);
+    } else if (command instanceof Command.Done done) {
+      return done.tag();
     } else if (command instanceof Command.Commit || command instanceof Command.Rollback) {
       return transaction.end(command instanceof Command.Commit);
     } else if (command instanceof Command.RollbackTo savepoint) {
       transaction.rollBackTo(savepoint);
       return "ROLLBACK";
     } else if (command instanceof Command.SetVariable set) {
-      variables.set(set);
+      variables.set(set, transaction.isExplicit());
       return set.tag();
     } else if (command instanceof Command.SetTransaction set) {
       transaction.set(set, last);

@@ -151,6 +151,15 @@ final class Transaction {
     setReadOnly(begin.readOnly());
   }
 
+  PgError refuse(Command.MistakenBegin begin) {
+    beginning = state == State.IDLE;
+    return begin.error();
+  }
+
+  boolean isExplicit() {
+    return state == State.EXPLICIT;
+  }
+
   /** Without BEGIN it holds for the rest of its query. */
   void set(Command.SetTransaction set, boolean last) {
     if (state == State.IDLE && last && Boolean.TRUE.equals(set.readOnly())) {
@@ -168,6 +177,7 @@ final class Transaction {
 
   /** Returns the tag, which tells a client that its COMMIT was none. */
   String end(boolean commit) {
+    variables.transactionEnds(commit);
     String verb = commit && state != State.FAILED ? "COMMIT" : "ROLLBACK";
     if (state == State.IDLE) {
       warn("25P01", "there is no transaction in progress");
@@ -186,7 +196,12 @@ final class Transaction {
     if (session.transaction() != SqlSession.Transaction.OPEN && state != State.IDLE) {
       throw new PgError("40001", "the whole transaction was rolled back, with its savepoints");
     }
-    call(savepoint.sql(), () -> state = state == State.FAILED ? State.EXPLICIT : state);
+    call(
+        savepoint.sql(),
+        () -> {
+          variables.transactionEnds(false);
+          state = state == State.FAILED ? State.EXPLICIT : state;
+        });
   }
 
   void commitImplicit() {

@@ -111,7 +111,11 @@ final class Translation {
   private Command begin(String verb) {
     boolean immediate = verb.equals("BEGIN") && in.takeAny("IMMEDIATE", "EXCLUSIVE");
     in.take("DEFERRED");
-    return new Command.Begin(immediate ? "BEGIN IMMEDIATE" : "BEGIN", afterTransaction().modes());
+    try {
+      return new Command.Begin(immediate ? "BEGIN IMMEDIATE" : "BEGIN", afterTransaction().modes());
+    } catch (PgError error) {
+      return new Command.MistakenBegin(error);
+    }
   }
 
   private Translation afterTransaction() {
@@ -192,7 +196,7 @@ final class Translation {
     in.takeAny("UNIQUE", "TEMP", "TEMPORARY", "VIRTUAL");
     String tag = "CREATE " + keyword();
     if (tag.equals("CREATE DATABASE") || tag.equals("CREATE SCHEMA")) {
-      throw refusalOfNamespace(tag);
+      return namespace(tag);
     }
     for (; tag.equals("CREATE TABLE") && !in.atEnd(); in.skip()) {
       int at = in.start();
@@ -206,13 +210,16 @@ final class Translation {
     return asItIs(Kind.WRITE, tag);
   }
 
-  /** It ends the connection: a script would go on in the only database, and take it for its own. */
-  private PgError refusalOfNamespace(String tag) {
-    in.take("IF", "NOT", "EXISTS");
+  /** A new one ends the connection: a script would take the only database for its own. */
+  private Command namespace(String tag) {
+    boolean mayExist = in.take("IF", "NOT", "EXISTS");
     if (tag.equals("CREATE SCHEMA") && word().equalsIgnoreCase("public")) {
-      return new PgError("42P06", "schema \"public\" already exists");
+      if (mayExist) {
+        return ended(new Command.Done(tag));
+      }
+      throw new PgError("42P06", "schema \"public\" already exists");
     }
-    return PgError.fatal(
+    throw PgError.fatal(
         "0A000",
         tag
             + " is not supported: every database's name reaches the same tables, in the schema"

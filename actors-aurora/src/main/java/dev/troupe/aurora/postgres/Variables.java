@@ -28,6 +28,7 @@ final class Variables {
           "(lock|transaction|idle_.*)_timeout|jit|geqo|.*work_mem|synchronous_commit|plan_cache_mode|(enable|tcp|log)_.*");
 
   private static final String TRUE = "on|true|yes|1";
+  private static final String FALSE = "off|false|no|0";
   private static final String TIMEOUT = "statement_timeout";
   private static final Pattern UTC =
       Pattern.compile(
@@ -54,7 +55,7 @@ final class Variables {
             new Variable("transaction_isolation", "serializable", false, null),
             new Variable("standard_conforming_strings", "on", true, "on"),
             new Variable("client_encoding", "UTF8", true, "'?(UTF-?8|UNICODE|SQL_ASCII)'?"),
-            new Variable(READ_ONLY, "off", true, TRUE + "|off|false|no|0"),
+            new Variable(READ_ONLY, "off", true, TRUE + "|" + FALSE),
             new Variable(
                 ISOLATION,
                 "serializable",
@@ -134,7 +135,7 @@ final class Variables {
     };
   }
 
-  void set(Command.SetVariable set) {
+  void set(Command.SetVariable set, boolean inTransaction) {
     if (set.name() == null) {
       refused.clear();
     } else if (refused.remove(set.name())
@@ -145,11 +146,24 @@ final class Variables {
     try {
       apply(set);
     } catch (PgError error) {
-      if (set.value() != null) {
-        refused.add(set.name());
+      if (set.value() != null && !holdsAnyway(set)) {
+        refused.add(set.name(), inTransaction);
       }
       throw error;
     }
+  }
+
+  private boolean holdsAnyway(Command.SetVariable set) {
+    return switch (set.name()) {
+      case "role", "session_authorization" -> set.value().equals(user);
+      case "transaction_read_only" -> set.value().matches("(?i)" + FALSE);
+      default -> false;
+    };
+  }
+
+  /** A client that rolls back counts on no SET of its transaction. */
+  void transactionEnds(boolean commit) {
+    refused.transactionEnds(commit);
   }
 
   /** Throws while the client may believe in a setting that does not hold. */

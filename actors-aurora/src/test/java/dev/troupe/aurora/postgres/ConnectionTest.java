@@ -87,6 +87,15 @@ class ConnectionTest {
   }
 
   @Test
+  void behindItsMisspelledBeginPsqlCommitsNothing() {
+    Frames psql = new Frames().add('\0', Startup.VERSION_3, "application_name", "psql", "");
+
+    assertThat(answers(psql.query("BEGIN TRAN").query("DELETE 1").query("ROLLBACK")))
+        .isEqualTo("E:42601 Z:E E:25P02 Z:E C:ROLLBACK Z:I");
+    assertThat(aurora.calls).isEmpty();
+  }
+
+  @Test
   void aPortalGivesItsRowsInPartsAndEndsWithItsTransaction() {
     Frames frames = Frames.login().bind("SELECT $1, $2, $3", "a", "b", "c");
     frames.add('D', 'P', "").add('H').add('E', "", 2).add('H').add('E', "", 2).sync();

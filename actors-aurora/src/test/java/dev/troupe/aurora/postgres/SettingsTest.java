@@ -125,6 +125,20 @@ class SettingsTest {
   }
 
   @Test
+  void aRefusedSettingThatTheClientNoLongerCountsOnStopsNothing() throws SQLException {
+    try (Connection db = connect(port, "db");
+        Statement sql = db.createStatement()) {
+      assertState("42704", () -> sql.execute("SET transaction_read_only = off"));
+      sql.execute("CREATE SCHEMA IF NOT EXISTS public");
+      sql.execute("BEGIN");
+      assertState("22023", () -> sql.execute("SET search_path = tenant"));
+      sql.execute("ROLLBACK");
+
+      assertThat(value(sql, "SELECT count(*) FROM child")).isEqualTo("1");
+    }
+  }
+
+  @Test
   void otherRefusedSettingsStopOnlyWhatDependsOnThem() throws SQLException {
     try (Connection db = connect(port, "db");
         Statement sql = db.createStatement()) {
