@@ -18,7 +18,8 @@ public final class Missing {
       Set.of(
           """
           hdel hexists hget hgetall hincrby hincrbyfloat hkeys hlen hmget hmset hrandfield hscan
-          hset hsetnx hstrlen hvals
+          hset hsetnx hstrlen hvals hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire
+          hpexpireat hpexpiretime hpttl hsetex httl
           blmove blmpop blpop brpop brpoplpush lindex linsert llen lmove lmpop lpop lpos lpush
           lpushx lrange lrem lset ltrim rpop rpoplpush rpush rpushx
           sadd scard sdiff sdiffstore sinter sintercard sinterstore sismember smembers smismember

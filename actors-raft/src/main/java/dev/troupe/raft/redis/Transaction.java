@@ -88,7 +88,8 @@ final class Transaction {
     int most = front.settings.maxTransactionCommands();
     if (known.size() >= most) {
       throw CommandException.refusal(
-          "ERR the transaction is over the limit troupe.redis.max-transaction-commands = " + most);
+          "TOOLARGE the transaction is over the limit troupe.redis.max-transaction-commands = "
+              + most);
     }
     take(size);
   }
@@ -97,7 +98,7 @@ final class Transaction {
     int most = Math.min(front.settings.maxTransactionBytes(), front.limits.maxCommandBytes());
     if ((long) bytes + size + OVERHEAD > most) {
       throw CommandException.refusal(
-          "ERR the transaction is over the limit "
+          "TOOLARGE the transaction is over the limit "
               + (most < front.settings.maxTransactionBytes()
                   ? "troupe.kv.max-command-bytes = "
                   : "troupe.redis.max-transaction-bytes = ")
@@ -131,7 +132,7 @@ final class Transaction {
     int most = front.settings.maxWatchedKeys();
     if (watched.size() + fresh.size() > most) {
       throw new CommandException(
-          "ERR the watched keys are over the limit troupe.redis.max-watched-keys = " + most);
+          "TOOLARGE the watched keys are over the limit troupe.redis.max-watched-keys = " + most);
     }
     for (byte[] key : fresh.values()) {
       take(key.length);

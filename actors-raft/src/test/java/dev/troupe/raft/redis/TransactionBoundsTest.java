@@ -24,7 +24,7 @@ class TransactionBoundsTest {
               "+OK",
               "+QUEUED",
               "+QUEUED",
-              "-ERR the transaction is over the limit troupe.redis.max-transaction-commands = 2",
+              "-TOOLARGE the transaction is over the limit troupe.redis.max-transaction-commands = 2",
               "+QUEUED",
               ABORTED);
       assertThat(client.commands("MULTI", "SET a 1", "DBSIZE", "EXEC").replies(4))
@@ -68,13 +68,13 @@ class TransactionBoundsTest {
               "+OK",
               "+QUEUED",
               "+QUEUED",
-              "-ERR the transaction is over the limit " + lower + " = 2000",
+              "-TOOLARGE the transaction is over the limit " + lower + " = 2000",
               ABORTED,
               "nil");
       assertThat(client.commands("MULTI", "SET a 1", "EXEC").replies(3)).last().isEqualTo("[+OK]");
       String echo = "ECHO " + "x".repeat(900);
       assertThat(client.commands("MULTI", echo, echo, echo, "EXEC").replies(5).get(3))
-          .startsWith("-ERR the transaction is over the limit " + lower);
+          .startsWith("-TOOLARGE the transaction is over the limit " + lower);
     }
   }
 
@@ -82,7 +82,8 @@ class TransactionBoundsTest {
   void watchesSoManyKeys() {
     try (Redis redis = Redis.start("troupe.redis.max-watched-keys = 2");
         RawClient client = redis.connect()) {
-      String refused = "-ERR the watched keys are over the limit troupe.redis.max-watched-keys = 2";
+      String refused =
+          "-TOOLARGE the watched keys are over the limit troupe.redis.max-watched-keys = 2";
       client.commands("WATCH a", "WATCH a b", "WATCH c", "MULTI", "SET a 1", "EXEC");
       assertThat(client.replies(6))
           .containsExactly(
