@@ -162,7 +162,7 @@ public final class FolderRestore {
         report(Service.USERS, checked.get(Service.USERS));
       }
       if (cluster.roles().contains(FrangipaniService.NAME)) {
-        hostKeys.ifPresent(keys -> keys.restore(cluster, resume, outcome));
+        hostKeys.ifPresent(keys -> keys.restore(cluster, outcome));
       }
       for (Service service : services) {
         explained(service, () -> report(service, data(service).restore(cluster.known(), resume)));

@@ -96,17 +96,22 @@ record HostKeyBackup(Path file) {
     }
   }
 
-  /** With {@code resume}, a cluster that is older than the backup keeps the keys that it has. */
-  void restore(LiveCluster cluster, boolean resume, Outcome outcome) {
+  /** A cluster that is older than the backup keeps the keys that its clients know. */
+  void restore(LiveCluster cluster, Outcome outcome) {
     try {
       JsonNode all = read();
       boolean isNew = cluster.beganAfter(GzipFile.time(file));
+      for (String name : cluster.silent()) {
+        outcome.leftOut(
+            NAME + " of " + name,
+            "the node does not answer; if it has served SFTP, repeat the restore with --resume once it runs");
+      }
       for (NodeView node : nodes(cluster.known(), outcome)) {
         String name = node.place().name();
         ObjectNode keys =
             Json.MAPPER
                 .createObjectNode()
-                .put(HostKeyRoutes.REPLACE, isNew || !resume)
+                .put(HostKeyRoutes.REPLACE, isNew)
                 .put(HostKeyRoutes.NEW_CLUSTER, isNew);
         keys.set(HostKeyRoutes.CLUSTER, all.get(HostKeyRoutes.CLUSTER));
         keys.set(HostKeyRoutes.OWN, all.path("nodes").get(name));

@@ -88,7 +88,7 @@ record UserPlan(
             step.verdict() == Verdict.IN_DOUBT ? ofCluster : saved.doubts().get(step.name()))
         .map(
             why ->
-                "may have lost its access: %s; if not, repeat the restore with `--only users --add-users %s`"
+                "may have lost its access: %s; `--only users --add-users %s` adds it with the backup's rights and SSH keys, also withdrawn ones"
                     .formatted(why, step.name()));
   }
 

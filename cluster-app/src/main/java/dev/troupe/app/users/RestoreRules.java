@@ -1,5 +1,6 @@
 package dev.troupe.app.users;
 
+import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Verifier;
 import java.util.Collections;
@@ -101,11 +102,29 @@ public final class RestoreRules {
 
   private Optional<User> merged(User user, User ofBackup) {
     List<Verifier> own = valid(user);
-    if (!backupIsCurrent(user) && !own.isEmpty()) {
-      return with(user, own);
+    if (backupIsCurrent(user)) {
+      List<Verifier> both =
+          Stream.concat(valid(ofBackup).stream(), own.stream()).distinct().toList();
+      return with(ofBackup, both.size() > UserRules.MAX_SECRETS ? own : both);
     }
-    List<Verifier> both = Stream.concat(valid(ofBackup).stream(), own.stream()).distinct().toList();
-    return with(ofBackup, both.size() > UserRules.MAX_SECRETS ? own : both);
+    boolean clusterIsCurrent =
+        live.withdrawals().of(user.name()).includes(saved.withdrawals().of(user.name()));
+    return with(
+        clusterIsCurrent ? user : shared(user, ofBackup), own.isEmpty() ? valid(ofBackup) : own);
+  }
+
+  /** Each side has made changes that the other lacks, so either may have withdrawn the rest. */
+  private static User shared(User one, User other) {
+    List<Right> rights =
+        one.admin() || other.admin()
+            ? (one.admin() ? other : one).rights()
+            : one.rights().stream()
+                .flatMap(
+                    right -> other.rights().stream().flatMap(it -> right.sharedWith(it).stream()))
+                .distinct()
+                .toList();
+    List<String> keys = one.sshKeys().stream().filter(other.sshKeys()::contains).toList();
+    return new User(one.name(), one.admin() && other.admin(), rights, one.secrets(), keys);
   }
 
   /** Whether the backup knows of all that the cluster has done to this name. */

@@ -125,6 +125,24 @@ class UserPlanTest {
   }
 
   @Test
+  void whereBothSidesHaveChangedAUserItKeepsWhatBothAllow() throws IOException {
+    List<Right> home = List.of(Right.parse("gfs:/home/ann", true), Right.parse("store", true));
+    List<Right> all = List.of(Right.parse("gfs", false), Right.parse("craq", true));
+    User saved = new User("ann", false, home, User.of("ann", "new").secrets(), List.of("a", "b"));
+    User live = new User("ann", false, all, WIDE_ANN.secrets(), List.of("b", "c"));
+    Generation backup = save(1, changed(list(WIDE_ANN), 1, saved));
+
+    assertThat(restored(changed(list(WIDE_ANN), 2, live), backup).users())
+        .containsExactly(
+            new User(
+                "ann",
+                false,
+                List.of(Right.parse("gfs:/home/ann", false)),
+                saved.secrets(),
+                List.of("b")));
+  }
+
+  @Test
   void anOlderGenerationHasTheUsersOfTheNewest() throws IOException {
     Generation old = save(1, EARLY);
     save(1, LATE);

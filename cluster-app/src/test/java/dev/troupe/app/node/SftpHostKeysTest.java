@@ -87,6 +87,32 @@ class SftpHostKeysTest {
   }
 
   @Test
+  void aClusterThatIsOlderThanTheBackupKeepsItsKeys(@TempDir Path second) throws Exception {
+    String backup = data.resolve("backup").toString();
+    NodesInThisJvm.configure(data, "troupe.node.roles = [store, gfs, frangipani]");
+    NodesInThisJvm.configure(second, "troupe.node.roles = [store, gfs, frangipani]");
+    NodesInThisJvm nodes = new NodesInThisJvm(data, 1, AllServices::start);
+    Place node = nodes.places().get(0);
+    try (Socket early = connect(node)) {
+      nodes.remember();
+      List<String> pinned = publicKeys(node, early);
+      NodesInThisJvm other = new NodesInThisJvm(second, 1, AllServices::start);
+      try {
+        other.remember();
+        new Commands(second).run(0, "backup", "--only", "frangipani", backup);
+      } finally {
+        other.stop();
+      }
+      new Commands(data).run(0, "restore", backup);
+      try (Socket socket = connect(node)) {
+        assertThat(publicKeys(node, socket)).isEqualTo(pinned);
+      }
+    } finally {
+      nodes.stop();
+    }
+  }
+
+  @Test
   void aRestoreReplacesTheKeysThatANewClusterHasDrawn(@TempDir Path second) throws Exception {
     String backup = data.resolve("backup").toString();
     List<String> pinned;

@@ -3,6 +3,7 @@ package dev.troupe.net.users;
 import dev.troupe.kryo.Growing;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -34,6 +35,14 @@ public record Right(String system, String folder, boolean write) {
   /** The text that {@link #parse} reads. */
   public String scope() {
     return folder.equals(ROOT) ? system : system + ":" + folder;
+  }
+
+  /** What both rights allow, if anything. */
+  public Optional<Right> sharedWith(Right other) {
+    return system.equals(other.system) && (covers(other.folder) || other.covers(folder))
+        ? Optional.of(
+            new Right(system, covers(other.folder) ? other.folder : folder, write && other.write))
+        : Optional.empty();
   }
 
   boolean covers(String path) {
