@@ -138,10 +138,18 @@ class WarmChildrenTest {
     return jvms().get(0);
   }
 
+  /** Not through the runner, which ends a job on another thread. */
+  @Test
+  void aJobThatHadNoTaskHereWarmsNoJvm() throws Exception {
+    start(LONG);
+    new Children(folder.resolve("children"), new ChildCommand(List.of()), LONG, LONG).endJob("far");
+
+    assertThat(jvms()).isEmpty();
+  }
+
   @Test
   void theNextJobFindsAJvmThatHasSeenNoOtherJob() throws Exception {
     start(LONG);
-    runner.endJob("none of its tasks ran here");
     runFromJar("first", BadMappers.CountsRuns.class);
     assertThat(jvms()).hasSize(1);
     long used = jvms().get(0);
