@@ -7,9 +7,7 @@ import com.typesafe.config.ConfigFactory;
 public final class BudgetProbe {
   private BudgetProbe() {}
 
-  /**
-   * @param nodes each {@code voter:} or {@code worker:}, and the added roles with commas
-   */
+  /** Each argument is {@code voter:} or {@code worker:}, and the added roles with commas. */
   public static void main(String[] nodes) {
     for (String node : nodes) {
       Config config = config(node.startsWith("voter:"), node.substring(node.indexOf(':') + 1));
