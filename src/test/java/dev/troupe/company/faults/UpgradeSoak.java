@@ -30,6 +30,7 @@ class UpgradeSoak {
   private static final long PAUSE_LIMIT_MILLIS = Long.getLong("upgrade.pause-millis", 2000);
 
   private static final int WRITES_PER_STEP = 300;
+  private static final int FORMAT_WITH_USERS = 4;
 
   /** So that nodes start from snapshots of the other version, and are sent such. */
   private static final String MANY_SNAPSHOTS =
@@ -67,8 +68,10 @@ class UpgradeSoak {
     lead(2);
     upgrade(0);
     upgrade(1);
-    assertThat(commands.run("users", "add", "ann", "--admin").err())
-        .contains("n3 is not upgraded yet");
+    if (trio.status(2).at("/build/format").asInt() < FORMAT_WITH_USERS) {
+      assertThat(commands.run("users", "add", "ann", "--admin").err())
+          .contains("n3 is not upgraded yet");
+    }
     lead(0);
     upgrade(2);
     moveRaftToArtery();
