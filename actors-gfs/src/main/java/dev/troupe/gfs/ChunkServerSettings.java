@@ -67,7 +67,7 @@ public record ChunkServerSettings(
       Duration scrubInterval,
       int maxReplicas) {
 
-    /** What the replicas may take of the heap. */
+    /** The heap that the replicas may take. */
     public long heapBytes() {
       return maxReplicas * HeapRules.REPLICA_BYTES;
     }

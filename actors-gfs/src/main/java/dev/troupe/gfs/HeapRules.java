@@ -7,7 +7,7 @@ final class HeapRules {
   /** The default of fd3f04f6, whose master must hold all if it takes over during an upgrade. */
   static final int FORMER_FILES = 50_000;
 
-  /** What a replica takes of its chunkserver's heap, with the listing of its files at a start. */
+  /** The heap of one replica, with the listing of its files at a start. */
   static final long REPLICA_BYTES = 541;
 
   private static final long SMALL_HEAP = 512L << 20;

@@ -130,7 +130,7 @@ final class MasterServer {
     return node() + " takes no more replicas, since " + replicaRoom.limit();
   }
 
-  /** What the replica of a new chunk may take. */
+  /** The bytes left for new chunks' replicas. */
   long roomForChunks() {
     return takesReplicas() ? freeBytes : 0;
   }

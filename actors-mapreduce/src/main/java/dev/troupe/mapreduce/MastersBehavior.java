@@ -80,7 +80,7 @@ abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
     return RetentionCriteria.snapshotEvery(events, 1).withDeleteEventsOnSnapshot();
   }
 
-  /** What a subclass begins its signal handler with. */
+  /** Begins a subclass's signal handler, which must delete old snapshots too. */
   final SignalHandlerBuilder<S> signals() {
     return newSignalHandlerBuilder()
         .onSignal(DeleteSnapshotsCompleted.class, (state, done) -> deleteOlder(done.target()));

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What the registry remembers to tell a repeat from another job. */
+/** Checks the fingerprint by which the registry tells a repeat from another job. */
 class RegistryStateTest {
 
   private static final int HISTORY = 2;

@@ -1,6 +1,6 @@
 package dev.troupe.company.age;
 
-/** What the soak of age measures, and by how much each may grow from one third to the next. */
+/** A figure of the soak of age, and how much it may grow from one third to the next. */
 public enum Figure {
   /** Raft's log rises and falls by some 20 MiB. */
   HEAP("live heap, KiB", 0, 10 << 10),

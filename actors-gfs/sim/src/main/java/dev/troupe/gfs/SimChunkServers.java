@@ -44,7 +44,7 @@ final class SimChunkServers {
     more = settings;
   }
 
-  /** The same for one of them. */
+  /** Adds such settings for one chunkserver. */
   void configure(String server, String settings) {
     moreOfOne.put(server, settings + "\n");
   }

@@ -29,7 +29,7 @@ public final class ScratchGuard implements RoomWatch {
   /** The latest logs may explain what has filled the disk. */
   private static final long LOGS_KEPT = 1 << 20;
 
-  /** The same while inodes are short: 32 short logs. */
+  /** The logs kept while inodes are short: 32 short ones. */
   private static final long FEW_LOGS_KEPT = 128 << 10;
 
   private final ScratchFiles files;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of a client that goes on after an error. */
+/** Checks that a client which goes on after an error does no harm. */
 class OverlookedRefusalsTest {
   private static final String FLUSH_ELSEWHERE =
       "redis.pcall('select',1)return(redis.call('flushdb'))";

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * What one restore does to the users, with the words for it.
+ * One restore's changes to the users, with their descriptions.
  *
  * @param changes the steps that add, change or remove a user
  * @param leftOut by name, why the backup's user does not come back
@@ -29,7 +29,7 @@ record UserPlan(
     List<Step> changes, Map<String, String> leftOut, Withdrawals learned, boolean presumes) {
 
   /**
-   * What the operator has asked for.
+   * The operator's choices.
    *
    * @param adds false if the users are not among the chosen services, so that access only ends
    * @param vouched the users to add even if they may have been removed

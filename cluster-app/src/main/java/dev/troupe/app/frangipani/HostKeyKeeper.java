@@ -34,10 +34,10 @@ final class HostKeyKeeper
     }
   }
 
-  /** What a node's relay takes. */
+  /** A message for a node's relay. */
   sealed interface Message extends KryoMessage {}
 
-  /** What the relay passes on to the keeper. */
+  /** A message that the relay passes on to the keeper. */
   sealed interface Command extends Message {}
 
   record Ask(Optional<Keys> proposal, ActorRef<Told> replyTo) implements Command {}

@@ -23,7 +23,7 @@ record DefaultHeap(long voter, long worker) {
   /** SerialGC pauses for seconds with more. */
   private static final long MOST = 1024;
 
-  /** What the roles' own megabytes allow for. */
+  /** The processors that the roles' own megabytes allow for. */
   private static final int FEW_PROCESSORS = 8;
 
   /** A task's shuffle takes 2 MiB, and other parts take their share of each mebibyte more. */

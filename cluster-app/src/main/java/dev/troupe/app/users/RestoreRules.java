@@ -18,7 +18,7 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public final class RestoreRules {
-  /** What a restore does about one name. */
+  /** A restore's action on one name. */
   public enum Verdict {
     ADD,
     CHANGE,

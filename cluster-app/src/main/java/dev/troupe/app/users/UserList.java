@@ -12,8 +12,8 @@ import java.util.List;
  * @param id tells it from all other states. It is drawn, because a counter would repeat itself
  *     after the loss of a majority
  * @param open nobody need log in
- * @param withdrawals no decision of the group may depend on them once the list has been changed,
- *     because a member of release 60466c04 drops them
+ * @param withdrawals no decision of the group may depend on them, except between seeds, because a
+ *     member of format 4 drops them
  */
 @Growing
 record UserList(long id, List<User> users, boolean open, Withdrawals withdrawals)

@@ -48,7 +48,7 @@ public record Withdrawals(boolean complete, List<Entry> entries) {
         List.copyOf(entries.subList(Math.max(0, entries.size() - MAX_ENTRIES), entries.size()));
   }
 
-  /** What one change from the first list to the second has withdrawn. */
+  /** The withdrawals of one change from the first list to the second. */
   public static Withdrawals between(List<User> before, List<User> after, long change) {
     Map<String, User> now = UserState.byName(after);
     List<Entry> entries = new ArrayList<>();

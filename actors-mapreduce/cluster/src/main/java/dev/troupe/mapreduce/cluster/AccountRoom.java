@@ -6,7 +6,7 @@ import dev.troupe.mapreduce.scratch.ScratchRoom;
 /** The room that the node's disk budget leaves to jobs. */
 record AccountRoom(DiskAccount account) implements ScratchRoom {
 
-  /** What an inode counts for, so that the guard looks more often as they run out. */
+  /** Counts an inode as bytes, so that the guard looks more often as they run out. */
   private static final long INODE_BYTES = 64 << 10;
 
   @Override

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What several runs write makes one table for other readers. */
+/** Checks that the outputs of several runs make one table for other readers. */
 class DayAfterDayTest {
   private static final String TO_JSON = "output.kind=json-lines";
 

@@ -27,7 +27,7 @@ final class CsvHeaderCheck {
   private static final String AS_TITLE =
       "the first row looks like a title above the header; -D csv.skip-lines=N passes over N lines";
 
-  /** What a field looks like. The first that fits counts. */
+  /** The form of a field's text. The first that fits counts. */
   private enum Shape {
     MISSING("(?i)|-|\\?|na|n/a|#n/a|nan|null|none|unknown|missing|\\\\n"),
     YEAR("(19|20)\\d\\d"),
@@ -92,7 +92,7 @@ final class CsvHeaderCheck {
     return rows.size() == ROWS;
   }
 
-  /** What speaks against the header, with the parameter for the other reading. */
+  /** The reason to doubt the header, with the parameter for the other reading. */
   Optional<String> doubt() {
     if (isData()) {
       return Optional.of(AS_DATA);

@@ -38,7 +38,7 @@ final class JsonArrayReader implements RecordReader<Long, JsonValue> {
   private final BadInput bad;
   private final JsonParser parser;
 
-  /** What the parser has got since the last element, and where in the text that begins. */
+  /** The text read since the last element; {@code keptFrom} is its offset. */
   private final StringBuilder kept = new StringBuilder();
 
   private long keptFrom;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Converts a file's plain values to the types of given columns. */
 record Conversion(Scalars scalars, Aim aim) {
 
-  /** What the values become. */
+  /** The target of a conversion. */
   enum Aim {
     /** The user's records, enums and Optionals. */
     RECORDS,

@@ -41,7 +41,7 @@ public final class FolderColumns {
     return values;
   }
 
-  /** The same for those last names of a folder's path that all have a value. */
+  /** The values in the unbroken run of such names that ends a folder's path. */
   static Map<String, String> atEndOf(String folder) {
     String[] names = folder.split("/", -1);
     int first = names.length;

@@ -50,7 +50,7 @@ public final class DiskAccount {
     return lacksInodes() ? Math.min(-1, roomInBytes()) : roomInBytes();
   }
 
-  /** The same for the files that it has already, which need no inode. */
+  /** The room for the files that it has already, which need no inode. */
   public long roomInBytes() {
     return Math.min(belowCap(), aboveFloor()) + reusable;
   }

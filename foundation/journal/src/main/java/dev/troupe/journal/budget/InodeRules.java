@@ -3,10 +3,10 @@ package dev.troupe.journal.budget;
 /** Decides how many inodes of one file system each writer must leave free. */
 final class InodeRules {
 
-  /** What the journals and stores of a few nodes make when they start. */
+  /** The files that the journals and stores of a few nodes make when they start. */
   private static final long LEAST_STEP = 32;
 
-  /** What the tasks of jobs can make between two measurements. */
+  /** The files that the tasks of jobs can make between two measurements. */
   private static final long MOST_STEP = 4_096;
 
   private InodeRules() {}

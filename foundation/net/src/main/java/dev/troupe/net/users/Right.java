@@ -37,7 +37,7 @@ public record Right(String system, String folder, boolean write) {
     return folder.equals(ROOT) ? system : system + ":" + folder;
   }
 
-  /** What both rights allow, if anything. */
+  /** The part of this right that the other gives too, if any. */
   public Optional<Right> sharedWith(Right other) {
     return system.equals(other.system) && (covers(other.folder) || other.covers(folder))
         ? Optional.of(
