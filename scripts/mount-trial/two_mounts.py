@@ -4,14 +4,12 @@
 """
 import errno
 import fcntl
-import mmap
 import os
 import shutil
 import signal
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -94,18 +92,6 @@ class TwoMounts(unittest.TestCase):
         for status, program in enumerate(["/bin/true", "/bin/false"]):
             shutil.copy(program, self.a / "program")
             self.assertEqual(subprocess.call([self.b / "program"]), status)
-
-    def test_a_private_mapping_follows_writes_and_a_shared_one_is_refused(self):
-        (self.a / "f").write_text("old")
-        with open(self.a / "f", "r+b") as one, open(self.b / "f", "r+b", 0) as other:
-            self.assertEqual(errno_of(mmap.mmap, one.fileno(), 0), errno.ENODEV)
-            with mmap.mmap(one.fileno(), 0, mmap.MAP_PRIVATE) as pages:
-                self.assertEqual(pages[:], b"old")
-                other.write(b"new")
-                end = time.monotonic() + 30
-                while pages[:] != b"new":
-                    self.assertLess(time.monotonic(), end)
-                    time.sleep(0.01)
 
     def test_what_is_not_supported_has_its_errno(self):
         self.assertEqual(errno_of(os.mkfifo, self.a / "fifo"), errno.EPERM)

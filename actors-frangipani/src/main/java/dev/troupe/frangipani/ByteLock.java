@@ -25,4 +25,8 @@ public record ByteLock(long owner, int pid, Type type, long from, long to) {
   public static ByteLock flock(long owner, Type type) {
     return new ByteLock(owner, 0, type, FLOCK, FLOCK + 1);
   }
+
+  static ByteLock mapping(long owner) {
+    return new ByteLock(owner, 0, Type.SHARED, MAPPING, MAPPING + 1);
+  }
 }

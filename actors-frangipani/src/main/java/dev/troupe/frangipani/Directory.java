@@ -26,6 +26,13 @@ final class Directory {
     return entry != null && entry.inode() == inode;
   }
 
+  /** Whether the inode has an entry in the bucket of this cursor. */
+  static boolean hasAt(Transaction tx, Inode directory, long cursor, long inode) {
+    int bucket = bucketOf(Integer.reverse((int) cursor), directory.buckets);
+    return tx.bucket(Layout.bucket(directory.number(), bucket)).entries().stream()
+        .anyMatch(entry -> entry.inode() == inode);
+  }
+
   static void add(Transaction tx, Inode directory, String name, Inode child) {
     Inode edited = tx.edit(directory);
     tx.edit(tx.bucket(blockOf(edited, name)))

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Tracks what the kernel may cache, and keeps that coherent without ever waiting for the kernel.
+ * Tracks what the kernel may cache, and keeps that coherent.
  *
  * <p>Attributes are cached under their inode's lock and within the lease, and invalidated before
- * the lock is released. Invalidating names or pages could deadlock with a call that waits for the
- * release. So pages are invalidated afterwards, the names of files are not cached, and {@link
- * CachedNames} expire.
+ * the lock is released. Invalidating names could deadlock with a call that waits for the release.
+ * So the names of files are not cached, {@link CachedNames} expire, and {@link Mappings} have rules
+ * of their own.
  */
 final class KernelCache {
   private static final long MOST_NAME_NANOS = 500_000_000;
@@ -25,12 +25,9 @@ final class KernelCache {
   private record Pin(long node, long until) {}
 
   final CachedNames names = new CachedNames();
+  final Mappings mappings;
+  final KernelSizes sizes;
   private final LongConsumer invalidateAttributes;
-  private final LongConsumer invalidatePages;
-
-  /** The nodes of which the kernel has pages. */
-  private final Map<Long, Long> pagedByLock = new HashMap<>();
-
   private final Map<Long, Sent> sentByLock = new HashMap<>();
 
   /** The oldest first. */
@@ -38,10 +35,13 @@ final class KernelCache {
 
   private final List<Runnable> afterReply = new ArrayList<>();
   private Mount mount;
+  private long sizesDue;
+  private boolean refreshingSizes;
 
-  KernelCache(LongConsumer invalidateAttributes, LongConsumer invalidatePages) {
-    this.invalidatePages = invalidatePages;
-    this.invalidateAttributes = invalidateAttributes;
+  KernelCache(Kernel kernel, LongConsumer recallPages) {
+    invalidateAttributes = kernel::invalidateAttributes;
+    mappings = new Mappings(kernel::invalidatePages, recallPages);
+    sizes = new KernelSizes(kernel);
   }
 
   /** The kernel outlives a lost lease. */
@@ -51,25 +51,17 @@ final class KernelCache {
       current.kernel = this;
       List.copyOf(sentByLock.keySet()).forEach(this::invalidate);
       names.doubtAll();
-      invalidateAllPages();
+      sizes.doubtAll();
+      sizesDue = now();
+      refreshingSizes = false;
+      mappings.onLeaseLost();
       pinsByLock.clear();
     }
   }
 
-  void onPagesRead(Inode file) {
-    pagedByLock.put(file.block, NodeId.of(file));
-  }
-
-  private void invalidateAllPages() {
-    pagedByLock.values().forEach(invalidatePages::accept);
-    pagedByLock.clear();
-  }
-
   void invalidate(long lock) {
-    Long paged = pagedByLock.remove(lock);
-    if (paged != null) {
-      invalidatePages.accept(paged);
-    }
+    mappings.onLockReleased(lock);
+    sizes.doubt(lock);
     names.doubt(lock);
     Sent sent = sentByLock.remove(lock);
     if (sent != null && sent.cached()) {
@@ -77,11 +69,27 @@ final class KernelCache {
     }
   }
 
-  /** An invalidation misses an inode that the kernel is still setting up after a lookup. */
-  void onOpen(long node) {
-    if (!sentByLock.containsKey(NodeId.lock(node))) {
-      invalidateAttributes.accept(node);
+  void onOpened(OpenFile open, Inode file) {
+    boolean sent = sentByLock.containsKey(file.block);
+    if (!sent) {
+      // An invalidation misses an inode that the kernel is still setting up after a lookup.
+      invalidateAttributes.accept(NodeId.of(file));
     }
+    mappings.onOpened(open);
+    sizes.onOpened(open, file, sent);
+  }
+
+  /** Before the inode enters the cache. */
+  void onChanged(Inode inode) {
+    if (mount.isOpen(inode.block)) {
+      mappings.onChanged(mount.cache.get(inode.block), inode);
+      sizes.onChanged(inode);
+    }
+  }
+
+  void onReleased(OpenFile open) {
+    mappings.onReleased(open);
+    sizes.onReleased(open);
   }
 
   /**
@@ -95,6 +103,7 @@ final class KernelCache {
     tx.onCommit(
         () -> {
           sentByLock.put(inode.block, sent);
+          sizes.onSent(inode);
           if (nanos > 0) {
             afterReply.add(() -> invalidateUnlessTrusted(sent.node(), nanos));
           }
@@ -160,7 +169,12 @@ final class KernelCache {
   void tick(long now) {
     names.expire(now);
     if (!mount.isUsable()) {
-      invalidateAllPages();
+      mappings.invalidateReadOnly();
+    } else if (!refreshingSizes && now - sizesDue >= 0) {
+      // Each time may cost the writer a write-back.
+      sizesDue = now + leaseNanos() / 10;
+      refreshingSizes = true;
+      sizes.refreshAll(mount, () -> refreshingSizes = false);
     }
     while (!pinsByLock.isEmpty() && now - oldestPin().until() > 0) {
       unpin(oldestPin().node());

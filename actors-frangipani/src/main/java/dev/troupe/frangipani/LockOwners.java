@@ -56,6 +56,19 @@ final class LockOwners {
     return granted || unlocks;
   }
 
+  /** Marks a file whose mapping was written, until the file is closed. */
+  void onPagesWritten(Transaction tx, OpenFile open, Inode file) {
+    if (file.ranges.size() < FileRules.MAX_RANGES) {
+      set(tx, open, ByteLock.mapping(open.number));
+    }
+  }
+
+  static boolean isMappedElsewhere(Transaction tx, Inode file) {
+    return held(tx, file).stream()
+        .anyMatch(
+            range -> range.from() == ByteLock.MAPPING && range.lease() != tx.writer().lease());
+  }
+
   /** Becomes true when a lock that was just refused may be free. */
   BooleanSupplier mayHaveChanged(Mount mount, OpenFile open) {
     long seen = changes;

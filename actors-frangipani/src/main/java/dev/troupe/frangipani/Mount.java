@@ -215,6 +215,16 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
   }
 
   @Override
+  public final boolean isMapped(long lock) {
+    return kernel != null && kernel.mappings.isWritable(lock);
+  }
+
+  @Override
+  public final void unmap(long lock) {
+    kernel.mappings.recall(lock);
+  }
+
+  @Override
   public final void invalidate(long lock) {
     cache.invalidate(lock);
     if (kernel != null) {

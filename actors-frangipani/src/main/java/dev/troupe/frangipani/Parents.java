@@ -1,11 +1,10 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.ParentTable.Link;
 import dev.troupe.frangipani.lock.Mode;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -13,38 +12,43 @@ import java.util.Set;
  * Another workstation may have moved it, so a rename verifies each step under its lock.
  */
 final class Parents {
-  private record Link(long parent, String name, long lookups) {}
+  /**
+   * Takes 20 MiB for 786,432 directories. A rename that lacks a link answers ESTALE, and the kernel
+   * looks its path up again, but never the working directory.
+   */
+  private static final int MOST_SLOTS = 1 << 20;
 
-  /** A rename that lacks a link answers ESTALE, and the kernel looks its path up again. */
-  private static final int MOST = 32_768;
-
-  /** The least recently used first. */
-  private final Map<Long, Link> byNode = new LinkedHashMap<>(64, 0.75f, true);
+  private final ParentTable byNode = new ParentTable(MOST_SLOTS);
 
   void onLookup(long node, long parent, String name) {
     Link old = byNode.get(node);
-    byNode.put(node, new Link(parent, name, old == null ? 1 : old.lookups() + 1));
-    if (byNode.size() > MOST) {
-      byNode.remove(byNode.keySet().iterator().next());
-    }
+    byNode.put(node, link(parent, name, old == null ? 1 : old.lookups() + 1));
   }
 
   void onMoved(long node, long parent, String name) {
-    byNode.computeIfPresent(node, (same, old) -> new Link(parent, name, old.lookups()));
+    Link old = byNode.get(node);
+    if (old != null) {
+      byNode.put(node, link(parent, name, old.lookups()));
+    }
+  }
+
+  private static Link link(long parent, String name, int lookups) {
+    return new Link(NodeId.inode(parent), Directory.cursorOf(name), lookups);
   }
 
   void forget(long node, long lookups) {
-    byNode.computeIfPresent(
-        node,
-        (same, old) ->
-            old.lookups() > lookups
-                ? new Link(old.parent(), old.name(), old.lookups() - lookups)
-                : null);
+    Link old = byNode.get(node);
+    if (old != null && old.lookups() > lookups) {
+      byNode.put(node, new Link(old.parent(), old.cursor(), old.lookups() - (int) lookups));
+    } else {
+      byNode.remove(node);
+    }
   }
 
+  /** The inode of the parent. */
   long lastKnown(long node) {
     Link link = byNode.get(node);
-    return link == null ? node : link.parent();
+    return link == null ? NodeId.inode(node) : link.parent();
   }
 
   /** The target is outside if its ancestors meet those of the source before the moved directory. */
@@ -62,17 +66,21 @@ final class Parents {
   private Set<Long> ancestors(Transaction tx, long node, Set<Long> ends) {
     Set<Long> found = new HashSet<>();
     long at = node;
-    while (found.add(at) && !ends.contains(at) && isInPlace(tx, at)) {
-      at = lastKnown(at);
+    while (found.add(at) && !ends.contains(at)) {
+      at = verifiedParent(tx, at);
     }
     return found;
   }
 
-  private boolean isInPlace(Transaction tx, long node) {
+  /** The node itself if its link is unknown or no longer true. */
+  private long verifiedParent(Transaction tx, long node) {
     Link link = byNode.get(node);
-    return link != null
-        && NodeId.find(tx, link.parent(), Mode.SHARED)
-            .filter(parent -> Directory.names(tx, parent, link.name(), NodeId.inode(node)))
-            .isPresent();
+    if (link == null) {
+      return node;
+    }
+    Inode parent = tx.inode(link.parent(), Mode.SHARED);
+    return parent.isDirectory() && Directory.hasAt(tx, parent, link.cursor(), NodeId.inode(node))
+        ? NodeId.of(parent)
+        : node;
   }
 }

@@ -13,8 +13,6 @@ final class RangeRules {
     return held.stream()
         .filter(range -> !sameHolder(range, wanted) && overlap(range, wanted))
         .filter(range -> !(range.shared() && wanted.shared()))
-        // The mappings of one workstation share their pages.
-        .filter(range -> wanted.from() != ByteLock.MAPPING || range.lease() != wanted.lease())
         .findFirst();
   }
 

@@ -256,6 +256,9 @@ final class Transaction {
     for (Metadata metadata : edited) {
       metadata.version = version;
       mount.onUsed(metadata.block, true);
+      if (mount.kernel != null && metadata instanceof Inode inode) {
+        mount.kernel.onChanged(inode);
+      }
       mount.cache.put(metadata.block, metadata);
     }
     effects.forEach(Runnable::run);

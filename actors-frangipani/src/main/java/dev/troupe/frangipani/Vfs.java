@@ -13,7 +13,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -43,6 +42,9 @@ public final class Vfs {
   /** Changes for {@link #setAttributes}; {@code dropsPrivileges} clears setuid and setgid. */
   public record Change(Attributes attributes, OptionalLong size, boolean dropsPrivileges) {}
 
+  /** The kernel reports the last close of a mapped file only after the program has gone on. */
+  private static final int MAPPED_TICKS = 5;
+
   private final FrangipaniClient client;
   private final KernelCache kernel;
   private final Parents parents = new Parents();
@@ -54,14 +56,9 @@ public final class Vfs {
    */
   private long lastCreatedIn = -1;
 
-  /**
-   * @param invalidateAttributes makes the kernel drop those of a node, without blocking
-   * @param invalidatePages begins the same for its pages
-   */
-  public Vfs(
-      FrangipaniClient client, LongConsumer invalidateAttributes, LongConsumer invalidatePages) {
+  public Vfs(FrangipaniClient client, Kernel notified) {
     this.client = client;
-    kernel = new KernelCache(invalidateAttributes, invalidatePages);
+    kernel = new KernelCache(notified, node -> notified.recallPages(node, pagesRecalled(node)));
   }
 
   public VfsCall<Entry> lookup(long parent, String name) {
@@ -104,6 +101,9 @@ public final class Vfs {
         tx -> {
           through.ifPresent(open -> open.requireOpenAt(tx.writer()));
           Inode inode = tx.edit(NodeId.resolve(tx, node, Mode.EXCLUSIVE));
+          if (change.size().isPresent() && through.isEmpty()) {
+            VfsRules.requireNotMapped(tx, inode);
+          }
           change.size().ifPresent(size -> VfsRules.truncate(tx, inode, size));
           dropPrivileges(tx, inode, change.dropsPrivileges());
           NameRules.set(tx, inode, change.attributes());
@@ -183,10 +183,7 @@ public final class Vfs {
         "list",
         tx ->
             VfsRules.list(
-                tx,
-                NodeId.resolve(tx, node, Mode.SHARED),
-                NodeId.inode(parents.lastKnown(node)),
-                offset));
+                tx, NodeId.resolve(tx, node, Mode.SHARED), parents.lastKnown(node), offset));
   }
 
   public VfsCall<Created> create(
@@ -201,49 +198,70 @@ public final class Vfs {
                   ? VfsRules.create(tx, place, FileKind.FILE, mode, user)
                   : truncated(tx, VfsRules.openedInstead(place, user), flags);
           tx.onCommit(() -> lastCreatedIn = parent);
-          return new Created(entry(tx, parent, name, file, false), tx.open(name, file, flags));
+          return new Created(entry(tx, parent, name, file, false), opened(tx, name, file, flags));
         });
   }
 
   /** Opens a file or a directory. */
   public VfsCall<OpenFile> open(long node, Set<OpenFlag> flags, boolean dropsPrivileges) {
     return run(
-        "open",
-        tx -> {
-          Inode file = truncated(tx, NodeId.resolve(tx, node, Mode.SHARED), flags);
-          if (file.kind == FileKind.SYMLINK) {
-            throw Reason.LOOP.at("open");
-          }
-          dropPrivileges(tx, file, dropsPrivileges);
-          tx.onCommit(() -> kernel.onOpen(node));
-          return tx.open("inode " + file.number(), file, flags);
-        });
+            "open",
+            tx -> {
+              Inode file = truncated(tx, NodeId.resolve(tx, node, Mode.SHARED), flags);
+              if (file.kind == FileKind.SYMLINK) {
+                throw Reason.LOOP.at("open");
+              }
+              dropPrivileges(tx, file, dropsPrivileges);
+              return opened(tx, "inode " + file.number(), file, flags);
+            })
+        .repeatIfBusy(MAPPED_TICKS);
   }
 
   /** The buffer is asked for and filled just before the reply, so all reads can share one. */
   public VfsCall<Void> read(OpenFile file, long position, Supplier<ByteBuffer> into) {
-    return change(file.path, tx -> FileRules.read(tx, file, position, into.get()));
-  }
-
-  /**
-   * As {@link #read}, for a mapping. Two kernels would overwrite each other's pages, so with {@code
-   * sharedMappings} only one at a time may map a file that it has open for writing.
-   */
-  public VfsCall<Void> readPages(
-      OpenFile file, long position, Supplier<ByteBuffer> into, boolean sharedMappings) {
-    ByteLock mapping =
-        new ByteLock(
-            file.number, 0, ByteLock.Type.EXCLUSIVE, ByteLock.MAPPING, ByteLock.MAPPING + 1);
     return change(
         file.path,
         tx -> {
-          Inode inode = tx.inode(file, Mode.SHARED);
-          tx.onCommit(() -> kernel.onPagesRead(inode));
-          if (sharedMappings && file.writes && !locks.set(tx, file, mapping)) {
-            throw Errno.EIO.at(file.path, "another mount has mapped the file for writing");
-          }
+          FileRules.read(tx, file, position, into.get());
+          kernel.sizes.refresh(tx, tx.inode(file, Mode.SHARED));
+        });
+  }
+
+  /** As {@link #read}, for a mapping. */
+  public VfsCall<Void> readPages(OpenFile file, long position, Supplier<ByteBuffer> into) {
+    return change(
+        file.path,
+        tx -> {
+          kernel.sizes.refresh(tx, kernel.mappings.toRead(tx, file));
           FileRules.read(tx, file, position, into.get());
         });
+  }
+
+  /** As {@link #write}, for a mapping. That never extends a file, whatever size the kernel has. */
+  public VfsCall<Long> writePages(OpenFile file, long position, ByteBuffer source) {
+    return run(
+        file.path,
+        tx -> {
+          Inode inode = kernel.mappings.toWrite(tx, file);
+          locks.onPagesWritten(tx, file, inode);
+          int count = (int) Math.max(0, Math.min(source.remaining(), inode.size - position));
+          return FileRules.write(tx, file, position, source.slice(source.position(), count));
+        });
+  }
+
+  private VfsCall<Void> pagesRecalled(long node) {
+    return call(
+        "recall",
+        (mount, call) -> {
+          kernel.mappings.onRecalled(node);
+          mount.clerk.onUnmapped(NodeId.lock(node));
+          call.succeed(null);
+        });
+  }
+
+  /** Tells the kernel of the open files that other workstations have extended. */
+  public VfsCall<Void> refreshSizes() {
+    return call("sizes", (mount, call) -> kernel.sizes.refreshAll(mount, () -> call.succeed(null)));
   }
 
   /** Without a position it appends. It tells where the bytes end. */
@@ -295,7 +313,11 @@ public final class Vfs {
   /** Closes the file, and ends the locks that were taken through it. */
   public VfsCall<Void> release(OpenFile file) {
     return call(
-        file.path, (mount, call) -> locks.releaseFile(mount, file, () -> mount.close(file, call)));
+        file.path,
+        (mount, call) -> {
+          kernel.onReleased(file);
+          locks.releaseFile(mount, file, () -> mount.close(file, call));
+        });
   }
 
   /** Finds a lock that is in the way of this one. */
@@ -312,6 +334,15 @@ public final class Vfs {
   public VfsCall<Usage> usage() {
     return call(
         "statfs", (mount, call) -> mount.whenUsable(call, () -> mount.petal.usage(call::succeed)));
+  }
+
+  private OpenFile opened(Transaction tx, String path, Inode file, Set<OpenFlag> flags) {
+    OpenFile open = tx.open(path, file, flags);
+    if (open.writes || flags.contains(OpenFlag.TRUNCATE)) {
+      VfsRules.requireNotMapped(tx, file);
+    }
+    tx.onCommit(() -> kernel.onOpened(open, file));
+    return open;
   }
 
   private static Inode truncated(Transaction tx, Inode file, Set<OpenFlag> flags) {

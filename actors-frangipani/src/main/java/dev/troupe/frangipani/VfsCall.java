@@ -17,6 +17,7 @@ public final class VfsCall<T> {
   private final BiConsumer<Mount, Call<T>> work;
   private Predicate<T> repeats = result -> false;
   private Function<Mount, BooleanSupplier> wakeUp;
+  private int busyRepeats;
   private BiConsumer<T, FrangipaniException> reply;
   private Mount mount;
   private Call<T> current;
@@ -40,6 +41,12 @@ public final class VfsCall<T> {
   VfsCall<T> repeatWhile(Predicate<T> unfinished, Function<Mount, BooleanSupplier> sooner) {
     repeats = unfinished;
     wakeUp = sooner;
+    return this;
+  }
+
+  /** After EBUSY the call runs again at the next tick, so many times. */
+  VfsCall<T> repeatIfBusy(int times) {
+    busyRepeats = times;
     return this;
   }
 
@@ -85,7 +92,11 @@ public final class VfsCall<T> {
   }
 
   private Void onResult(T result, Throwable failure) {
-    if (failure != null) {
+    if (failure instanceof FrangipaniException refusal
+        && Errno.of(refusal) == Errno.EBUSY
+        && busyRepeats-- > 0) {
+      repeat(mount, mount.ticks(), () -> false);
+    } else if (failure != null) {
       reply.accept(null, (FrangipaniException) failure);
     } else if (repeats.test(result)) {
       repeat(mount, mount.ticks(), wakeUp.apply(mount));

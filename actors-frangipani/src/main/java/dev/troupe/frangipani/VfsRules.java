@@ -52,6 +52,18 @@ final class VfsRules {
     return file;
   }
 
+  /**
+   * Mappings stay coherent, but programs that share memory also wait and wake in it, which works
+   * only within one kernel.
+   */
+  static void requireNotMapped(Transaction tx, Inode file) {
+    if (LockOwners.isMappedElsewhere(tx, file)) {
+      throw Errno.EBUSY.at(
+          "inode " + file.number(),
+          "a program on another mount writes it through a mapping; end that one, or only read");
+    }
+  }
+
   static Inode link(Transaction tx, Lookup place, Inode file) {
     if (file.isDirectory()) {
       throw Errno.EPERM.at(place.name(), "a directory has one name");

@@ -5,10 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A workstation's kernel, which caches attributes and names for as long as it is allowed to. */
-final class SimKernel {
+final class SimKernel implements Kernel {
   static final Vfs.User USER = new Vfs.User(1, 1);
 
   record Name(long parent, String name) {}
@@ -21,6 +22,9 @@ final class SimKernel {
 
   /** A fault is near or under way, so it changes no names. */
   boolean doomed;
+
+  /** Null after a reboot. */
+  Consumer<VfsCall<Void>> onRecall;
 
   int changing;
   int pending;
@@ -36,6 +40,7 @@ final class SimKernel {
 
   void reboot() {
     vfs = null;
+    onRecall = null;
     pending = 0;
     attributes.clear();
     names.clear();
@@ -69,7 +74,7 @@ final class SimKernel {
         name,
         client -> {
           if (vfs == null) {
-            vfs = new Vfs(client, this::invalidate, paged -> {});
+            vfs = new Vfs(client, this);
           }
           work.run();
           return CompletableFuture.completedFuture(null);
@@ -89,7 +94,19 @@ final class SimKernel {
     return end.join();
   }
 
-  private void invalidate(long node) {
+  @Override
+  public void invalidatePages(long node) {}
+
+  @Override
+  public void recallPages(long node, VfsCall<Void> done) {
+    onRecall.accept(done);
+  }
+
+  @Override
+  public void extend(long node, long size, byte lastByte) {}
+
+  @Override
+  public void invalidateAttributes(long node) {
     if (attributes.remove(node) != null) {
       world.watch.count("attributes invalidated");
     }

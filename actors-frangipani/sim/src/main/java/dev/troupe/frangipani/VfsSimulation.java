@@ -61,15 +61,17 @@ public record VfsSimulation(String replay, Optional<Consumer<String>> trace)
           FrangipaniWorld.WORKSTATIONS.stream().map(name -> new SimKernel(world, name)).toList();
       NameLoad names = new NameLoad(world, kernels);
       LockLoad locks = new LockLoad(world, kernels);
+      MappingLoad mappings = new MappingLoad(world, kernels);
       world.await("w1", FrangipaniClient::sync);
       List<Cancellable> events =
           List.of(
               sim.events("loadNames", Duration.ofMillis(4), names::step),
               sim.events("loadLocks", Duration.ofMillis(6), locks::step),
+              sim.events("loadMappings", Duration.ofMillis(6), mappings::step),
               sim.events(
                   "strike",
                   Duration.ofMillis(sim.random().nextLong(900, 1250)),
-                  () -> strike(world, kernels, locks)));
+                  () -> strike(world, kernels, locks, mappings)));
       sim.runFor(LOAD);
       events.forEach(Cancellable::cancel);
       sim.runUntil(
@@ -91,7 +93,8 @@ public record VfsSimulation(String replay, Optional<Consumer<String>> trace)
   }
 
   /** The victim's names are synced first, so that the judge knows which ones survive. */
-  private static void strike(FrangipaniWorld world, List<SimKernel> kernels, LockLoad locks) {
+  private static void strike(
+      FrangipaniWorld world, List<SimKernel> kernels, LockLoad locks, MappingLoad mappings) {
     SimKernel victim = kernels.get(world.sim.random().nextInt(kernels.size()));
     if (!victim.doomed) {
       victim.doomed = true;
@@ -100,6 +103,7 @@ public record VfsSimulation(String replay, Optional<Consumer<String>> trace)
           victim,
           () -> {
             locks.onFault(victim);
+            mappings.onFault(victim);
             harm(world.sim, victim);
           });
     }

@@ -24,6 +24,8 @@ class VfsSimulationTest {
         .containsKeys(
             "attributes invalidated",
             "stale names held back",
+            "pages recalled",
+            "second writers refused",
             "waits granted",
             "waits interrupted",
             "open files lost",

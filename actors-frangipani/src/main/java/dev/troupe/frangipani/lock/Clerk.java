@@ -32,6 +32,14 @@ public final class Clerk {
       return List.of();
     }
 
+    /** Whether programs can change what the lock covers without an operation. */
+    default boolean isMapped(long lock) {
+      return false;
+    }
+
+    /** Begins to end that, and calls {@link Clerk#onUnmapped} afterwards. */
+    default void unmap(long lock) {}
+
     void invalidate(long lock);
 
     boolean isOpen(long lock);
@@ -119,6 +127,14 @@ public final class Clerk {
     ClerkLock lock = locks.get(name);
     if (lock != null) {
       lock.state().onClosed(lock);
+    }
+  }
+
+  /** The kernel has written and dropped the pages of the file. */
+  public void onUnmapped(long name) {
+    ClerkLock lock = locks.get(name);
+    if (lock != null) {
+      lock.state().onUnmapped(lock);
     }
   }
 

@@ -124,6 +124,15 @@ final class ClerkLock {
     clerk.writeBack(this);
   }
 
+  boolean isMapped() {
+    return clerk.owner.isMapped(name);
+  }
+
+  /** Begins to recall the kernel's pages; {@link LockState#onUnmapped} follows. */
+  void unmap() {
+    clerk.owner.unmap(name);
+  }
+
   List<Put> blocksToHandOver() {
     return clerk.owner.blocksToHandOver(name);
   }

@@ -91,6 +91,9 @@ abstract sealed class LockState {
     lock.proceed();
   }
 
+  /** The kernel has written and dropped its pages. */
+  void onUnmapped(ClerkLock lock) {}
+
   /** Does what the last change has made possible. */
   void proceed(ClerkLock lock) {
     lock.serveWaiters();
@@ -177,7 +180,7 @@ abstract sealed class LockState {
     }
   }
 
-  /** The clerk owes a release. It waits for the lock's users, and then for the write-back. */
+  /** The clerk owes a release. It waits for the lock's users, the kernel and the write-back. */
   static final class Revoking extends LockState {
     /**
      * The first write-back takes as long as hundreds of cached operations, so they go on beside it.
@@ -185,6 +188,8 @@ abstract sealed class LockState {
      */
     private enum Phase {
       BEFORE_WRITE_BACK,
+      /** The kernel writes its pages, and may need any other operation for that. */
+      UNMAPPING,
       FIRST_WRITE_BACK,
       AFTER_WRITE_BACK
     }
@@ -201,7 +206,11 @@ abstract sealed class LockState {
     /** At other times new operations wait, or the other workstation might wait for ever. */
     @Override
     boolean admits(Mode mode) {
-      return phase == Phase.FIRST_WRITE_BACK && held.covers(mode);
+      return letsOperationsIn() && held.covers(mode);
+    }
+
+    private boolean letsOperationsIn() {
+      return phase == Phase.UNMAPPING || phase == Phase.FIRST_WRITE_BACK;
     }
 
     @Override
@@ -224,14 +233,28 @@ abstract sealed class LockState {
     }
 
     @Override
+    void onUnmapped(ClerkLock lock) {
+      if (phase == Phase.UNMAPPING) {
+        lock.become(new Revoking(held, requested, keep, Phase.AFTER_WRITE_BACK));
+        lock.proceed();
+      }
+    }
+
+    @Override
     void proceed(ClerkLock lock) {
-      if (phase != Phase.FIRST_WRITE_BACK && !lock.isInUse()) {
+      if (!letsOperationsIn() && !lock.isInUse()) {
         answerRevoke(lock);
       }
     }
 
     /** Petal has all changes before the release goes out, and no cache outlives its lock (§5). */
     private void answerRevoke(ClerkLock lock) {
+      if (lock.isMapped()) {
+        lock.become(new Revoking(held, requested, keep, Phase.UNMAPPING));
+        lock.unmap(); // its end leads here again
+        lock.serveWaiters();
+        return;
+      }
       if (lock.isDirty()) {
         lock.writeBack(); // its end leads here again
         if (phase == Phase.BEFORE_WRITE_BACK) {

@@ -79,10 +79,8 @@ final class FsMountCommands {
         description = "Admit other accounts, as a mount of root always does.")
     private boolean allowOther;
 
-    @Option(
-        names = "--shared-mmap",
-        description =
-            "Allow shared mappings. A changed page overwrites what other mounts write into it.")
+    @Option(names = "--shared-mmap", hidden = true, description = "Has no effect.")
+    @SuppressWarnings("unused") // scripts pass it
     private boolean sharedMmap;
 
     @Override
@@ -99,7 +97,7 @@ final class FsMountCommands {
         MountProcess.serve(
             fs.connection(),
             point,
-            new FuseMount.Options(readOnly, allowOther, sharedMmap),
+            new FuseMount.Options(readOnly, allowOther),
             () -> say("mounted " + point.folder()));
       }
     }

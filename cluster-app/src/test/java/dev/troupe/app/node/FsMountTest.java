@@ -70,6 +70,7 @@ class FsMountTest {
       a.awaitLine("mounted", LIMIT);
       b.awaitLine("mounted", LIMIT);
       shell("/usr/bin/python3 \"$0/two_mounts.py\" a b");
+      shell("/usr/bin/python3 \"$0/pages_and_sizes.py\" a b");
       shell("mkdir disk && /usr/bin/python3 \"$0/differential.py\" 2 disk a b");
       assertThat(fs(1, "mount", here + "/a")).contains("mounted already");
       assertThat(fs(1, "mount", here + "/disk")).contains("not empty");

@@ -25,7 +25,6 @@ final class FileRequests {
   private static final int O_DSYNC = 010000;
   private static final int FOPEN_DIRECT_IO = 1;
   private static final int OPEN_KILL_SUIDGID = 1;
-  private static final int READ_LOCKOWNER = 1 << 1;
   private static final int WRITE_CACHE = 1;
   private static final int WRITE_KILL_SUIDGID = 1 << 2;
 
@@ -35,13 +34,8 @@ final class FileRequests {
   private final Map<Long, OpenFile> byHandle = new ConcurrentHashMap<>();
   private final AtomicLong handles = new AtomicLong();
   private final WriteBuffers buffers = new WriteBuffers();
-  private final PageInvalidator pages;
-  private final boolean sharedMappings;
 
-  FileRequests(
-      Vfs vfs, Replies replies, Structs structs, PageInvalidator pages, boolean sharedMappings) {
-    this.pages = pages;
-    this.sharedMappings = sharedMappings;
+  FileRequests(Vfs vfs, Replies replies, Structs structs) {
     this.vfs = vfs;
     this.replies = replies;
     this.structs = structs;
@@ -81,22 +75,6 @@ final class FileRequests {
     out.putLong(handle).putInt(FOPEN_DIRECT_IO).putInt(0);
   }
 
-  void read(Request in) {
-    OpenFile file = of(in.int64());
-    long offset = in.int64();
-    int size = in.size();
-    if (has(in.int32(), READ_LOCKOWNER)) {
-      replies.answerInPlace(in, size, into -> vfs.read(file, offset, into), () -> {});
-    } else {
-      pages.onRead(in.node());
-      replies.answerInPlace(
-          in,
-          size,
-          into -> vfs.readPages(file, offset, into, sharedMappings),
-          () -> pages.onReadAnswered(in.node()));
-    }
-  }
-
   void write(Request in) {
     OpenFile file = of(in.int64());
     long offset = in.int64();
@@ -104,12 +82,13 @@ final class FileRequests {
     int how = in.int32();
     int flags = in.skip(8).int32();
     // The kernel's idea of the file's end may be old.
-    boolean appends = has(flags, O_APPEND) && !has(how, WRITE_CACHE);
-    OptionalLong position = appends ? OptionalLong.empty() : OptionalLong.of(offset);
+    OptionalLong position = has(flags, O_APPEND) ? OptionalLong.empty() : OptionalLong.of(offset);
     ByteBuffer kept = buffers.keep(in.skip(4).bytes(size));
     replies.start(
         in,
-        vfs.write(file, position, kept, has(how, WRITE_KILL_SUIDGID)),
+        has(how, WRITE_CACHE)
+            ? vfs.writePages(file, offset, kept)
+            : vfs.write(file, position, kept, has(how, WRITE_KILL_SUIDGID)),
         (end, failure) -> {
           buffers.release(kept);
           if (failure == null && has(flags, O_DSYNC)) {

@@ -154,7 +154,7 @@ final class FuseDevice {
    * Starts a program whose standard output is a second device of this connection. Java passes on
    * only the standard descriptors, so ours is replaced for that moment.
    */
-  Process startWithClone(ProcessBuilder program) throws IOException {
+  synchronized Process startWithClone(ProcessBuilder program) throws IOException {
     int output = LIBC.dup(STDOUT);
     int clone = LIBC.open("/dev/fuse", O_RDWR);
     try {

@@ -27,7 +27,7 @@ public final class FuseMount {
   private static final long TICK_MILLIS = 200;
 
   /** The options of {@code fs mount}. */
-  public record Options(boolean readOnly, boolean allowOthers, boolean sharedMappings) {}
+  public record Options(boolean readOnly, boolean allowOthers) {}
 
   private final ExitReport report = ExitReport.create();
   private final FrangipaniClient client;
@@ -59,8 +59,7 @@ public final class FuseMount {
     }
     device = FuseDevice.mount(point.folder(), options);
     Notifier notifier = new Notifier(device, log);
-    session =
-        new Session(client, user, wanted.sharedMappings(), device::write, notifier::send, log);
+    session = new Session(client, user, device::write, notifier::send, log);
   }
 
   /**

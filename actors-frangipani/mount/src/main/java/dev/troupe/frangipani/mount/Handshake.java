@@ -3,6 +3,7 @@ package dev.troupe.frangipani.mount;
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.FrangipaniClient;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /** Agrees with the kernel on the protocol's version and features. */
 final class Handshake {
@@ -39,14 +40,16 @@ final class Handshake {
   private Handshake() {}
 
   /** A snapshot can store no locks, so there the kernel keeps them. */
-  static ByteBuffer answer(Request init, boolean snapshot, boolean sharedMappings) {
+  static ByteBuffer answer(Request init, boolean snapshot, Consumer<String> log) {
     if (init.int32() != MAJOR || init.int32() < LEAST_MINOR) {
       throw init.refusal(Errno.EPROTO, "a mount needs Linux 4.2 or newer");
     }
     int readAhead = init.int32();
     int flags = init.int32() & (snapshot ? WANTED : WANTED | POSIX_LOCKS | FLOCK_LOCKS);
-    int moreFlags =
-        sharedMappings && Request.has(flags, INIT_EXT) ? init.int32() & DIRECT_IO_ALLOW_MMAP : 0;
+    int moreFlags = Request.has(flags, INIT_EXT) ? init.int32() & DIRECT_IO_ALLOW_MMAP : 0;
+    if (moreFlags == 0) {
+      log.accept("shared mappings will fail with ENODEV: they need Linux 6.6 or newer");
+    }
     ByteBuffer out = Replies.message(64);
     out.putInt(MAJOR).putInt(MINOR).putInt(readAhead).putInt(flags);
     out.putShort(MAX_BACKGROUND).putShort(MAX_BACKGROUND);

@@ -2,12 +2,13 @@ package dev.troupe.frangipani.mount;
 
 import dev.troupe.frangipani.ByteLock;
 import dev.troupe.frangipani.Errno;
+import dev.troupe.frangipani.OpenFile;
 import dev.troupe.frangipani.Vfs;
 import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Serves {@code fcntl} and {@code flock}. The kernel's ranges include their last byte. */
-record LockRequests(Vfs vfs, Replies replies, FileRequests files) {
+record LockRequests(Vfs vfs, Replies replies, FileRequests files, Notifications notifications) {
   private static final int LK_FLOCK = 1;
 
   /** At the indexes F_RDLCK, F_WRLCK and F_UNLCK. */
@@ -24,14 +25,35 @@ record LockRequests(Vfs vfs, Replies replies, FileRequests files) {
   }
 
   void set(Request in) {
-    replies.answer(
+    OpenFile file = files.of(in.int64());
+    ByteLock lock = decode(in);
+    replies.start(
         in,
-        vfs.setLock(files.of(in.int64()), decode(in), in.opcode() == Opcode.SETLKW),
-        (out, granted) -> {
-          if (!granted) {
+        vfs.setLock(file, lock, in.opcode() == Opcode.SETLKW),
+        (granted, failure) -> {
+          if (failure != null || lock.type() == ByteLock.Type.NONE) {
+            replies.end(in, failure, out -> {});
+          } else if (granted) {
+            grantWhenFresh(in);
+          } else {
             throw in.refusal(Errno.EAGAIN, "another owner has the lock");
           }
         });
+  }
+
+  /**
+   * A lock may guard any file, so its holder must find the sizes and pages that the last one has
+   * left. It holds the lock even if the cluster is away by now.
+   */
+  private void grantWhenFresh(Request in) {
+    vfs.refreshSizes()
+        .start(
+            (nothing, failure) -> {
+              var unused =
+                  notifications
+                      .allCarriedOut()
+                      .thenRun(() -> replies.reply(in, 0, Replies.message(0)));
+            });
   }
 
   private static ByteLock decode(Request in) {

@@ -7,6 +7,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
 
 /**
@@ -37,26 +39,28 @@ final class Notifier {
 
   private final FuseDevice device;
   private final Consumer<String> log;
-  private Process shell;
+  private final Deque<Process> idle = new ConcurrentLinkedDeque<>();
 
   Notifier(FuseDevice device, Consumer<String> log) {
     this.device = device;
     this.log = log;
   }
 
-  /** Returns when the kernel has carried it out. */
-  synchronized void send(ByteBuffer message) {
+  /** Returns when the kernel has carried it out. Threads that send at once each get a shell. */
+  void send(ByteBuffer message) {
     try {
+      Process shell = idle.poll();
       if (shell == null || !shell.isAlive()) {
         shell = device.startWithClone(command());
       }
       shell.getOutputStream().write((escaped(message) + "\n").getBytes(US_ASCII));
       shell.getOutputStream().flush();
       if (shell.getErrorStream().read() != '\n') {
-        throw new IOException("the shell that drops them has failed; it needs setsid and sh");
+        throw new IOException("the shell that notifies it has failed; it needs setsid and sh");
       }
+      idle.push(shell);
     } catch (IOException e) {
-      log.accept("the pages of a mapped file may be stale: " + e.getMessage());
+      log.accept("the kernel may keep stale pages or sizes: " + e.getMessage());
     }
   }
 

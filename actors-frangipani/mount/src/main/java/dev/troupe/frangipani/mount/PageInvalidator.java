@@ -2,26 +2,24 @@ package dev.troupe.frangipani.mount;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * Has the kernel drop the pages of a file after a revoke. The kernel waits for pending reads of
- * those pages, so this has a thread of its own, which begins only while the file has none.
+ * Has the kernel drop the read-only pages of a file after a revoke. The kernel waits for pending
+ * reads of those pages, so this has a thread of its own, which begins only while the file has none.
  */
 final class PageInvalidator {
   private final LongConsumer invalidate;
-  private final Executor thread =
-      new ThreadPoolExecutor(
-          0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), PageInvalidator::daemon);
+  private final Executor thread = Notifications.thread("fuse-invalidations");
   private final Set<Long> stale = new HashSet<>();
   private final Set<Long> queued = new HashSet<>();
   private final Map<Long, Integer> reads = new HashMap<>();
+  private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
   PageInvalidator(LongConsumer invalidate) {
     this.invalidate = invalidate;
@@ -41,25 +39,31 @@ final class PageInvalidator {
     schedule(node);
   }
 
+  /** Completes when the pages are gone that are stale now, even if their files are being read. */
+  synchronized CompletableFuture<Void> finish() {
+    if (!stale.isEmpty()) {
+      List<Long> nodes = List.copyOf(stale);
+      stale.clear();
+      last = CompletableFuture.runAsync(() -> nodes.forEach(invalidate::accept), thread);
+    }
+    return last;
+  }
+
   private void schedule(long node) {
     if (stale.contains(node) && queued.add(node)) {
-      thread.execute(
-          () -> {
-            if (take(node)) {
-              invalidate.accept(node);
-            }
-          });
+      last =
+          CompletableFuture.runAsync(
+              () -> {
+                if (take(node)) {
+                  invalidate.accept(node);
+                }
+              },
+              thread);
     }
   }
 
   private synchronized boolean take(long node) {
     queued.remove(node);
     return !reads.containsKey(node) && stale.remove(node);
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread daemon = new Thread(work, "fuse-invalidations");
-    daemon.setDaemon(true);
-    return daemon;
   }
 }

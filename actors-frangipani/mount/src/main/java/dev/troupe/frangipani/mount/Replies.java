@@ -13,9 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 
 /** Runs the calls of requests, and sends the kernel exactly one reply to each. */
 final class Replies {
@@ -23,7 +21,6 @@ final class Replies {
   static final int GRACE_CHECKS = 5;
 
   static final int HEADER = 16;
-  private static final int NOTIFY_INVAL_INODE = 2;
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private record Pending(Request request, VfsCall<?> call) {}
@@ -57,25 +54,6 @@ final class Replies {
         (result, failure) -> end(request, failure, out -> encoder.accept(out, result)));
   }
 
-  /** For a call that puts up to so many bytes into the reply itself. */
-  void answerInPlace(
-      Request request,
-      int size,
-      Function<Supplier<ByteBuffer>, VfsCall<Void>> call,
-      Runnable onAnswered) {
-    start(
-        request,
-        call.apply(() -> results.limit(HEADER + size).position(HEADER)),
-        (nothing, failure) -> {
-          if (failure == null) {
-            reply(request, 0, results);
-          } else {
-            fail(request, failure);
-          }
-          onAnswered.run();
-        });
-  }
-
   /** {@code then} must lead to {@link #end} or {@link #fail}. */
   <T> void start(Request request, VfsCall<T> call, BiConsumer<T, FrangipaniException> then) {
     pending.put(request.unique(), new Pending(request, call));
@@ -106,7 +84,7 @@ final class Replies {
 
   void fail(Request request, FrangipaniException failure) {
     Errno errno = Errno.of(failure);
-    if (errno == Errno.EIO || errno == Errno.EPROTO) {
+    if (errno == Errno.EIO || errno == Errno.EPROTO || errno == Errno.EBUSY) {
       explain(failure);
     }
     reply(request, -errno.number, message(0));
@@ -120,16 +98,6 @@ final class Replies {
       lastCauseNanos = now;
       log.accept(failure.getMessage());
     }
-  }
-
-  /** Sending it blocks while the kernel reads or writes those pages. */
-  static ByteBuffer pageInvalidation(long node) {
-    return framed(0, NOTIFY_INVAL_INODE, message(24).putLong(node).putLong(0).putLong(0));
-  }
-
-  /** The negative offset spares the pages, for which the kernel would wait. */
-  void invalidateAttributes(long node) {
-    send(0, NOTIFY_INVAL_INODE, message(24).putLong(node).putLong(-1).putLong(0));
   }
 
   void onSignal(long unique) {
@@ -172,7 +140,7 @@ final class Replies {
     kernel.accept(framed(unique, error, message));
   }
 
-  private static ByteBuffer framed(long unique, int error, ByteBuffer message) {
+  static ByteBuffer framed(long unique, int error, ByteBuffer message) {
     message.flip();
     return message.putInt(0, message.limit()).putInt(4, error).putLong(8, unique);
   }

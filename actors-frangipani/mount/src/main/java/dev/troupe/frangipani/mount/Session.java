@@ -12,10 +12,11 @@ final class Session {
   private final Replies replies;
   private final NameRequests names;
   private final FileRequests files;
+  private final ReadRequests reads;
   private final AttributeRequests attributes;
   private final LockRequests locks;
   private final boolean snapshot;
-  private final boolean sharedMappings;
+  private final Consumer<String> log;
 
   /**
    * {@code kernel} takes one message at a time from any thread, and does not keep the buffer.
@@ -24,20 +25,19 @@ final class Session {
   Session(
       FrangipaniClient client,
       Vfs.User mounter,
-      boolean sharedMappings,
       Consumer<ByteBuffer> kernel,
       Consumer<ByteBuffer> notifier,
       Consumer<String> log) {
     replies = new Replies(kernel, log);
-    this.sharedMappings = sharedMappings;
-    PageInvalidator pages =
-        new PageInvalidator(node -> notifier.accept(Replies.pageInvalidation(node)));
-    Vfs vfs = new Vfs(client, replies::invalidateAttributes, pages::onStale);
+    this.log = log;
+    Notifications notifications = new Notifications(kernel, notifier);
+    Vfs vfs = new Vfs(client, notifications);
     Structs structs = new Structs(mounter);
     names = new NameRequests(vfs, replies, structs);
-    files = new FileRequests(vfs, replies, structs, pages, sharedMappings);
+    files = new FileRequests(vfs, replies, structs);
+    reads = new ReadRequests(vfs, replies, files, notifications);
     attributes = new AttributeRequests(vfs, replies, structs, files);
-    locks = new LockRequests(vfs, replies, files);
+    locks = new LockRequests(vfs, replies, files, notifications);
     snapshot = client.isReadOnly();
   }
 
@@ -54,7 +54,7 @@ final class Session {
 
   private void dispatch(Request request) {
     switch (request.opcode()) {
-      case INIT -> replies.reply(request, 0, Handshake.answer(request, snapshot, sharedMappings));
+      case INIT -> replies.reply(request, 0, Handshake.answer(request, snapshot, log));
       case INTERRUPT -> replies.onSignal(request.int64());
       case LOOKUP -> names.lookup(request);
       case FORGET -> names.forget(request);
@@ -72,7 +72,7 @@ final class Session {
       case STATFS -> attributes.usage(request);
       case CREATE -> files.create(request);
       case OPEN, OPENDIR -> files.open(request);
-      case READ -> files.read(request);
+      case READ -> reads.read(request);
       case WRITE -> files.write(request);
       case FSYNC, FSYNCDIR -> files.sync(request);
       case FLUSH -> files.flush(request);

@@ -18,17 +18,33 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends a session the messages of {@code linux/fuse.h}, and checks the frame of each reply. */
 final class FakeKernel {
+  private static final int NOTIFY_STORE = 4;
+
   record Reply(int errno, ByteBuffer body) {}
 
   final Session session;
   final List<String> complaints = new CopyOnWriteArrayList<>();
   final List<Long> invalidated = new CopyOnWriteArrayList<>();
   final BlockingQueue<Long> droppedPages = new LinkedBlockingQueue<>();
+  final BlockingQueue<Long> raisedSizes = new LinkedBlockingQueue<>();
+
+  /** Runs within each notification that can block. */
+  volatile Runnable whileNotified = () -> {};
+
   long unique;
   private final Map<Long, CompletableFuture<Reply>> pending = new ConcurrentHashMap<>();
 
   FakeKernel(FrangipaniClient client, Vfs.User mounter) {
-    session = new Session(client, mounter, true, this::onMessage, this::onMessage, complaints::add);
+    session = new Session(client, mounter, this::onMessage, this::onNotified, complaints::add);
+  }
+
+  private void onNotified(ByteBuffer message) {
+    whileNotified.run();
+    if (message.getInt(4) == NOTIFY_STORE) {
+      raisedSizes.add(message.getLong(24) + message.getInt(32));
+    } else {
+      droppedPages.add(message.getLong(16));
+    }
   }
 
   private void onMessage(ByteBuffer message) {
@@ -36,8 +52,6 @@ final class FakeKernel {
     CompletableFuture<Reply> waiting = pending.remove(message.getLong(8));
     if (message.getLong(8) == 0 && body.getLong(8) < 0) {
       invalidated.add(body.getLong(0));
-    } else if (message.getLong(8) == 0) {
-      droppedPages.add(body.getLong(0));
     } else if (waiting == null || message.getInt(0) != message.limit()) {
       complaints.add("a bad reply to " + message.getLong(8));
     } else {

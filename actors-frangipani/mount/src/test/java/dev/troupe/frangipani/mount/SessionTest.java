@@ -32,6 +32,7 @@ class SessionTest {
   private static final int READ_LOCK = 0;
   private static final int WRITE_LOCK = 1;
   private static final int FLOCK = 1;
+  private static final int WRITE_CACHE = 1;
 
   private static TestVolume volume;
   private static FakeKernel one;
@@ -67,6 +68,8 @@ class SessionTest {
     assertThat(all.limit()).isEqualTo(64);
     assertThat(all.getInt(12) & 0x10402).isEqualTo(0x402);
     assertThat(one.ask(Opcode.INIT, 0, 7, 26, 4096, 2).getInt(12)).isEqualTo(2);
+    assertThat(all.getInt(32)).as("DIRECT_IO_ALLOW_MMAP").isEqualTo(16);
+    assertThat(one.complaints.remove(0)).contains("Linux 6.6");
   }
 
   @Test
@@ -85,15 +88,42 @@ class SessionTest {
   }
 
   @Test
-  void pagesAreDroppedAfterARevokeAndMappedForWritingOnce() throws InterruptedException {
+  void readOnlyPagesAreDroppedAfterARevoke() throws InterruptedException {
+    long writer = other.create(top, "f");
+    long node = one.ask(Opcode.LOOKUP, top, "f").getLong(0);
+    one.ask(Opcode.READ, node, one.ask(Opcode.OPEN, node, 0, 0).getLong(0), 0L, 4096, 0);
+    one.droppedPages.clear();
+    other.ask(Opcode.WRITE, node, writer, 0L, 1, 0, 0L, 0L, new byte[1]);
+    assertThat(one.droppedPages.poll(2, TimeUnit.MINUTES)).isEqualTo(node);
+  }
+
+  @Test
+  void writablePagesAreRecalledForAReaderAndKeepASecondWriterOut() {
     long handle = one.create(top, "f");
     long node = one.ask(Opcode.LOOKUP, top, "f").getLong(0);
+    one.ask(Opcode.WRITE, node, handle, 0L, 1, 0, 0L, 0L, new byte[] {1});
     one.ask(Opcode.READ, node, handle, 0L, 4096, 0);
-    long second = other.create(top, "f");
-    other.ask(Opcode.WRITE, node, second, 0L, 1, 0, 0L, 0L, new byte[1]);
-    assertThat(one.droppedPages.poll(2, TimeUnit.MINUTES)).isEqualTo(node);
-    assertThat(other.errno(Opcode.READ, node, second, 0L, 4096, 0)).isEqualTo(5);
-    assertThat(other.complaints.remove(0)).contains("another mount has mapped");
+    one.whileNotified =
+        () -> {
+          one.whileNotified = () -> {};
+          one.ask(Opcode.READ, node, handle, 4096L, 4096, 0); // a fault locks a page in the way
+          one.ask(Opcode.WRITE, node, handle, 0L, 2, WRITE_CACHE, 0L, 0L, new byte[] {7, 7});
+        };
+    long reader = other.ask(Opcode.OPEN, node, 0, 0).getLong(0);
+    assertThat(other.ask(Opcode.READ, node, reader, 0L, 9, 2).array()).containsExactly(7);
+    assertThat(other.errno(Opcode.OPEN, node, 2, 0)).isEqualTo(16);
+    assertThat(other.complaints.remove(0)).contains("through a mapping");
+    one.ask(Opcode.RELEASE, node, handle);
+    other.ask(Opcode.OPEN, node, 2, 0);
+  }
+
+  @Test
+  void theKernelHasTheSizeOfAnOutgrownFileBeforeItGetsALock() {
+    long lock = one.create(top, "lock");
+    one.create(top, "f");
+    other.ask(Opcode.WRITE, 0, other.create(top, "f"), 0L, 110, 0, 0L, 0L, new byte[110]);
+    one.ask(Opcode.SETLK, 0, lock, 1L, 0L, Long.MAX_VALUE, WRITE_LOCK, 42, FLOCK);
+    assertThat(one.raisedSizes).contains(110L);
   }
 
   @Test
