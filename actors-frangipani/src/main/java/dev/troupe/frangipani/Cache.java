@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * A workstation's blocks, by the lock that covers them (§5). Write-backs are numbered, and a block
@@ -350,13 +351,25 @@ final class Cache {
         .forEach(clean::add);
   }
 
-  Stream<Inode> dirtyInodes() {
-    return byLock.values().stream()
-        .filter(covered -> isDirty(covered.lock))
-        .flatMap(covered -> covered.slots.values().stream())
-        .map(slot -> slot.content)
-        .filter(Inode.class::isInstance)
-        .map(Inode.class::cast);
+  /** Null if the block is not here. It begins no read. */
+  Content peek(long block) {
+    Covered covered = byLock.get(Layout.lockOf(block));
+    Slot slot = covered == null ? null : covered.slots.get(block);
+    return slot == null ? null : slot.content;
+  }
+
+  /** The cached blocks of a dirty lock, by their numbers. */
+  SortedMap<Long, Content> under(long lock, boolean onlyDirty) {
+    SortedMap<Long, Content> blocks = new TreeMap<>();
+    byLock.get(lock).slots.values().stream()
+        .filter(slot -> slot.content != null && (!onlyDirty || slot.changedIn > lastWritten))
+        .forEach(slot -> blocks.put(slot.block, slot.content));
+    return blocks;
+  }
+
+  /** Of a dirty file: beyond this, what is not cached is zeros. */
+  long storedLength(long lock) {
+    return byLock.get(lock).stored.valid();
   }
 
   /** Lets go of all blocks, though open files still refer to their mount. */

@@ -18,7 +18,11 @@ final class Directory {
 
   /** Null if there is none. */
   static DirectoryEntry find(Transaction tx, Inode directory, String name) {
-    return tx.bucket(blockOf(directory, name)).find(name);
+    DirectoryEntry entry = tx.bucket(blockOf(directory, name)).find(name);
+    if (entry != null) {
+      tx.onNamed(directory, entry);
+    }
+    return entry;
   }
 
   static boolean names(Transaction tx, Inode directory, String name, long inode) {
@@ -35,8 +39,9 @@ final class Directory {
 
   static void add(Transaction tx, Inode directory, String name, Inode child) {
     Inode edited = tx.edit(directory);
-    tx.edit(tx.bucket(blockOf(edited, name)))
-        .add(new DirectoryEntry(name, child.number(), child.kind));
+    DirectoryEntry entry = new DirectoryEntry(name, child.number(), child.kind);
+    tx.edit(tx.bucket(blockOf(edited, name))).add(entry);
+    tx.onCommit(() -> tx.onNamed(directory, entry));
     edited.touch(tx.now());
     if (++edited.size > (long) ENTRIES_PER_BUCKET * edited.buckets) {
       split(tx, edited);

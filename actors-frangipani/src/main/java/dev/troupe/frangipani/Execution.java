@@ -32,8 +32,8 @@ final class Execution<T> {
   void attempt() {
     if (call.isOver() || !acquireAll()) {
       return;
-    } else if (!mount.isUsable()) {
-      mount.whenUsable(call, this::attempt);
+    } else if (!operation.mayRun(mount)) {
+      mount.when(() -> call.isOver() || operation.mayRun(mount), this::attempt);
       return;
     }
     Transaction tx = new Transaction(mount, call.subject(), acquired);

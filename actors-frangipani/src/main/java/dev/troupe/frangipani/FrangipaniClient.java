@@ -6,6 +6,8 @@ import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.Snapshot;
 import dev.troupe.frangipani.petal.Usage;
+import dev.troupe.frangipani.rescue.Rescue;
+import dev.troupe.frangipani.rescue.RescueFolder;
 import dev.troupe.net.NodeWorld;
 import dev.troupe.net.users.Login;
 import java.nio.ByteBuffer;
@@ -27,12 +29,14 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A workstation, for any thread. Each call is atomic and linearizable across all workstations. It
  * ends within {@code time-limit}, or fails with a {@link FrangipaniException}. A change outlives a
- * crash of this workstation once it was synced, another workstation has seen it, or {@code
- * write-behind} has passed.
+ * crash of this workstation once it was synced or another workstation has seen it, and else soon
+ * after its file is closed or {@code write-behind} has passed.
  *
  * <p>Paths begin at the root, and one that ends in a slash names only a directory. A buffer belongs
  * to the workstation until its call has ended. Stages complete in the workstation's actor, so what
@@ -42,6 +46,7 @@ public final class FrangipaniClient {
   /** One read or write moves no more. */
   public static final int MOST_BYTES = 1 << 20;
 
+  private static final Logger LOG = LoggerFactory.getLogger(Workstation.class);
   private static final String DISPATCHER = "troupe.frangipani.workstation.dispatcher";
 
   private final ActorSystem<?> system;
@@ -62,6 +67,22 @@ public final class FrangipaniClient {
       NodeWorld world,
       Hints hints,
       Optional<String> snapshot) {
+    this(
+        system,
+        settings,
+        world,
+        hints,
+        snapshot,
+        new RescueFolder(system, settings.workstation().rescueFolder(), LOG::warn));
+  }
+
+  private FrangipaniClient(
+      ActorSystem<?> system,
+      FrangipaniSettings settings,
+      NodeWorld world,
+      Hints hints,
+      Optional<String> snapshot,
+      Rescue rescue) {
     this.system = system;
     this.settings = settings;
     this.world = world;
@@ -73,7 +94,7 @@ public final class FrangipaniClient {
     confinement = null;
     workstation =
         system.systemActorOf(
-            Workstation.create(settings, world, hints, snapshot, this::onStop),
+            Workstation.create(settings, world, hints, snapshot, rescue, this::onStop),
             "frangipani-" + Long.toHexString(world.random().nextLong()),
             DispatcherSelector.fromConfig(DISPATCHER));
   }
@@ -110,6 +131,17 @@ public final class FrangipaniClient {
   public static FrangipaniClient mount(
       ActorSystem<?> system, FrangipaniSettings settings, NodeWorld world, Hints hints) {
     return new FrangipaniClient(system, settings, world, hints, Optional.empty());
+  }
+
+  /** With another place for the changes that it cannot keep. */
+  @InternalApi
+  public static FrangipaniClient mount(
+      ActorSystem<?> system,
+      FrangipaniSettings settings,
+      NodeWorld world,
+      Hints hints,
+      Rescue rescue) {
+    return new FrangipaniClient(system, settings, world, hints, Optional.empty(), rescue);
   }
 
   /** Starts a workstation that reads a snapshot. */
@@ -254,6 +286,18 @@ public final class FrangipaniClient {
     return run(path, tx -> FileRules.open(tx, path, own, mode));
   }
 
+  /** Opens a file whose calls fail once any change of this workstation has been lost. */
+  @InternalApi
+  public CompletionStage<OpenFile> openWitness() {
+    return run(
+        "/",
+        tx -> {
+          OpenFile root = FileRules.open(tx, "/", Set.of(), 0);
+          root.isWitness = true;
+          return root;
+        });
+  }
+
   /** How many bytes it has put into the buffer; -1 at the end of the file. */
   public CompletionStage<Integer> read(OpenFile file, long position, ByteBuffer into) {
     if (into.isReadOnly()) {
@@ -291,7 +335,10 @@ public final class FrangipaniClient {
     return change(file.path, tx -> FileRules.unlock(tx, file, from, to));
   }
 
-  /** Does not sync. It fails for a file that was open for writing when the lease was lost. */
+  /**
+   * Begins to write the file back, and waits for that with {@code sync-close}. It fails for a file
+   * that is open for writing and has not outlived a lost lease.
+   */
   public CompletionStage<Void> close(OpenFile file) {
     return submit(file.path, Integer.MAX_VALUE, (mount, call) -> mount.close(file, call));
   }

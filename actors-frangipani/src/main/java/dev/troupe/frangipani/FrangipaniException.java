@@ -27,7 +27,7 @@ public final class FrangipaniException extends RuntimeException {
     TOO_MANY_SNAPSHOTS("There are " + Snapshot.MOST + " snapshots already: delete one"),
     DAMAGED("A block is damaged: run fsck"),
     LEASE_LOST(
-        "This workstation has lost its lease, and with it its open files and the changes that were not synced"),
+        "This workstation has lost its lease, and could not keep an open file or a change; its log says more"),
     TIMED_OUT("Timed out"),
     OVERLOADED("Too many calls wait at this workstation"),
     CLOSED("Closed");

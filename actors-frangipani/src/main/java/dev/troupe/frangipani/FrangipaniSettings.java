@@ -71,7 +71,10 @@ public record FrangipaniSettings(
             station.time("write-behind"),
             station.time("time-limit"),
             station.count("max-calls", 1, Integer.MAX_VALUE),
-            station.time("exit-grace")));
+            station.time("exit-grace"),
+            station.time("close-behind"),
+            config.getBoolean(station.path() + "sync-close"),
+            config.getString(station.path() + "rescue-folder")));
   }
 
   private static PetalSettings petal(Section petal, String journal, String snapshots) {

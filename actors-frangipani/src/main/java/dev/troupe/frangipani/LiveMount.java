@@ -3,6 +3,7 @@ package dev.troupe.frangipani;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.ClerkSession;
 import dev.troupe.frangipani.lock.Lease;
+import dev.troupe.frangipani.lock.LeaseState;
 import dev.troupe.frangipani.lock.LockMessage;
 import dev.troupe.frangipani.lock.LockMessage.Grant;
 import dev.troupe.frangipani.lock.LockMessage.Recover;
@@ -32,6 +33,8 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
   private static final long LOW_ROOM = 4 << 20;
 
   final WriteBack writeBack = new WriteBack(this);
+  final Unwritten unwritten = new Unwritten(this);
+  final Losses losses;
   private final Orphans orphans = new Orphans(this);
   private final Recovery recovery = new Recovery(this, this::toLockServer);
   private final ClerkSession session;
@@ -43,7 +46,10 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
   private boolean unmounting;
   private boolean leaving;
 
-  private final Losses losses;
+  private LeaseState state = LeaseState.ASKING;
+
+  /** Null unless the state is lost or reclaiming. */
+  private Reclaim reclaim;
 
   /** The dirty locks that other workstations wait for. */
   private final Set<Long> awaitedLocks = new HashSet<>();
@@ -56,6 +62,29 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
     this.losses = losses;
     session = new ClerkSession(world, self, this::toAnyLockServer, this);
     reapedNanos = world.clock().monotonicNanos();
+  }
+
+  /** Returns the mount that goes on under the next lease. */
+  LiveMount successor(Hints hints, Address self) {
+    LiveMount next = new LiveMount(settings, world, hints, self, losses);
+    next.state = state.onOver();
+    next.reclaim = state == LeaseState.SERVING ? new Reclaim(this) : reclaim;
+    if (reclaim != null) {
+      reclaim.restart();
+    }
+    next.succeed(this);
+    return next;
+  }
+
+  void onReclaimed() {
+    state = state.onReclaimed();
+    reclaim = null;
+    writeBackIfDirty();
+  }
+
+  /** The mount whose cache has the unwritten changes. */
+  LiveMount withChanges() {
+    return reclaim == null ? this : reclaim.lost();
   }
 
   /** The lock server moves with Petal's manager, so a later map tells where it is. */
@@ -84,6 +113,9 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
     session.tick();
     writeBack.tick(now);
     resignIfStuck();
+    if (state == LeaseState.RECLAIMING) {
+      reclaim.proceed(this);
+    }
     if (!unmounting && now - reapedNanos > settings.lock().lease().toNanos()) {
       reapedNanos = now;
       orphans.reapAll();
@@ -124,7 +156,13 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
       lease = renewed;
       petal.writeAs(lease.id());
       allocator = new Allocator(clerk, lease.slot(), settings.workstation().maxLocks());
+      state = state.onLeased();
     }
+  }
+
+  @Override
+  public String notice() {
+    return losses.rescue.notice();
   }
 
   @Override
@@ -185,16 +223,11 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
 
   @Override
   void sync(Call<Void> call, Optional<OpenFile> file) {
-    if (file.isPresent()) {
+    if (reclaim != null) {
+      beginAfterReclaim(call);
+    } else if (file.isPresent()) {
       file.get().requireOpenAt(this);
-      long lock = Layout.inode(file.get().inode);
-      if (losses.tell(file.get())) {
-        call.fail(Reason.LEASE_LOST);
-      } else if (cache.isDirty(lock)) {
-        writeBack.sync(call, cache.awaitsWriteBack(lock));
-      } else {
-        call.succeed(null);
-      }
+      syncFile(file.get(), call);
     } else if (losses.any()) {
       later(losses::onToldOfAny); // all syncs that have waited hear of it
       call.fail(Reason.LEASE_LOST);
@@ -203,13 +236,57 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
     }
   }
 
+  private void beginAfterReclaim(Call<Void> call) {
+    whenUsable(call, () -> call.begin(this));
+  }
+
+  @Override
+  void onClose(OpenFile file, Call<Void> call) {
+    if (!file.writes) {
+      call.succeed(null);
+    } else if (settings.workstation().syncClose()) {
+      when(() -> reclaim == null || call.isOver(), () -> syncFile(file, call));
+    } else {
+      if (cache.awaitsWriteBack(Layout.inode(file.inode))) {
+        writeBack.requestSoon();
+      }
+      call.succeed(null);
+    }
+  }
+
+  private void syncFile(OpenFile file, Call<Void> call) {
+    long lock = Layout.inode(file.inode);
+    if (call.isOver()) {
+      return;
+    } else if (losses.tell(file)) {
+      call.fail(Reason.LEASE_LOST);
+    } else if (cache.isDirty(lock)) {
+      writeBack.sync(call, cache.awaitsWriteBack(lock));
+    } else {
+      call.succeed(null);
+    }
+  }
+
+  @Override
+  void afterClosedFiles(Call<?> call, Runnable then) {
+    writeBack.afterRequested(call, then);
+  }
+
   @Override
   void flush(Call<Void> call) {
-    writeBack.sync(call, writeBack.placeAll());
+    if (reclaim != null) {
+      beginAfterReclaim(call);
+    } else {
+      writeBack.sync(call, writeBack.placeAll());
+    }
   }
 
   @Override
   void unmount() {
+    if (reclaim != null && hasUnwritten()) {
+      when(() -> reclaim == null, this::unmount);
+      return;
+    }
     unmounting = true;
     closeAll();
     writeBack.placeAll();
@@ -251,6 +328,10 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
 
   @Override
   boolean isUsable() {
+    return state == LeaseState.SERVING && hasValidLease();
+  }
+
+  boolean hasValidLease() {
     return !leaving && session.isValid();
   }
 
@@ -290,12 +371,17 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
         isUsable(),
         clerk.size(),
         cache.bytes(),
-        writeBack.unwrittenBytes(),
-        writeBack.count());
+        withChanges().writeBack.unwrittenBytes(),
+        writeBack.count(),
+        notice());
   }
 
   boolean losesChanges() {
-    return losses.any() || writeBack.unwrittenBytes() > 0;
+    return losses.any() || hasUnwritten();
+  }
+
+  boolean hasUnwritten() {
+    return withChanges().writeBack.unwrittenBytes() > 0;
   }
 
   boolean isOver(long other) {

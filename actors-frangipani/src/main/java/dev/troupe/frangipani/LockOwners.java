@@ -104,6 +104,7 @@ final class LockOwners {
 
   /** Goes on until it has succeeded, even on a full disk, and then empties the set. */
   private void removeRanges(Mount mount, long inode, Set<Long> numbers) {
+    Runnable done = mount.leaveToSuccessor(next -> removeRanges(next, inode, numbers));
     mount.inBackground(
         "unlock",
         tx -> {
@@ -119,9 +120,14 @@ final class LockOwners {
         },
         () -> {
           long tick = mount.ticks();
-          if (!numbers.isEmpty()) {
-            mount.when(() -> mount.ticks() > tick, () -> removeRanges(mount, inode, numbers));
-          }
+          mount.when(
+              () -> numbers.isEmpty() || mount.ticks() > tick,
+              () -> {
+                done.run();
+                if (!numbers.isEmpty()) {
+                  removeRanges(mount, inode, numbers);
+                }
+              });
         });
   }
 

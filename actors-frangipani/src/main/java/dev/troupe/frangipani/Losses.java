@@ -1,19 +1,110 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.Changes.Change;
+import dev.troupe.frangipani.ReclaimRules.Verdict;
+import dev.troupe.frangipani.petal.Blocks;
+import dev.troupe.frangipani.rescue.LostChange;
+import dev.troupe.frangipani.rescue.Rescue;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Changes that were lost with a lease, and that no sync has told of yet. A program may close a file
- * and sync it later through another handle, so each file's loss is told by itself.
+ * Hands the changes that cannot be kept to the {@link Rescue}, and remembers them until a sync has
+ * told of them. A program may close a file and sync it later through another handle, so each file's
+ * loss is told by itself.
  */
 final class Losses {
+  final KnownPaths paths;
+  final Rescue rescue;
+
   private final Map<Long, Long> generations = new HashMap<>();
   private boolean any;
 
-  void add(Inode dirty) {
-    generations.put(dirty.number(), dirty.generation);
-    any = true;
+  Losses(KnownPaths paths, Rescue rescue) {
+    this.paths = paths;
+    this.rescue = rescue;
+  }
+
+  /** True if anything is lost. */
+  boolean onReclaimed(LiveMount lost, Verdict verdict) {
+    List<LostChange> changes = new ArrayList<>();
+    int kept = 0;
+    for (Change change : verdict.due().byLock.values()) {
+      if (!matters(lost, change)) {
+        continue;
+      } else if (verdict.loses(change.after().block)) {
+        changes.add(describe(lost, change));
+        generations.put(change.after().number(), change.after().generation);
+      } else {
+        kept++;
+      }
+    }
+    any |= !changes.isEmpty();
+    rescue.onReclaimed(kept, changes);
+    return !changes.isEmpty();
+  }
+
+  /** The workstation ends with whatever this mount has not written. */
+  void onStop(LiveMount last) {
+    rescue.onStop(
+        last.unwritten.running.then(last.unwritten.pending).byLock.values().stream()
+            .filter(change -> matters(last, change))
+            .map(change -> describe(last, change))
+            .toList());
+  }
+
+  private static boolean matters(LiveMount mount, Change change) {
+    if (change.after() != null && change.after().isFree()) {
+      return change.before() instanceof Inode old && old.links > 0;
+    }
+    return change.changesFile() || (change.after() != null && hasNewBlocks(mount, change.after()));
+  }
+
+  private static boolean hasNewBlocks(LiveMount mount, Inode file) {
+    return mount.cache.under(file.block, true).keySet().stream().anyMatch(it -> it != file.block);
+  }
+
+  private LostChange describe(LiveMount mount, Change change) {
+    Inode file = change.after();
+    boolean isNew = change.wasFree() || change.frees();
+    boolean hasCopy =
+        file.kind == FileKind.FILE
+            && file.links > 0
+            && (isNew || change.cutAt() != Changes.UNCUT || hasNewBlocks(mount, file));
+    String what;
+    if (file.isFree() || file.links == 0) {
+      what = "its deletion";
+    } else if (isNew) {
+      what = file.kind == FileKind.SYMLINK ? "the new link to " + file.target : "its creation";
+    } else if (hasCopy) {
+      what = "its new bytes";
+    } else {
+      what = file.isDirectory() ? "its new entries or attributes" : "its new name or attributes";
+    }
+    return new LostChange(
+        paths.pathOf(file.block),
+        what,
+        hasCopy ? Optional.of(copyOf(mount.cache, file)) : Optional.empty());
+  }
+
+  private static LostChange.Copy copyOf(Cache cache, Inode file) {
+    SortedMap<Long, byte[]> pages = new TreeMap<>();
+    cache
+        .under(file.block, false)
+        .forEach(
+            (block, content) -> {
+              if (content instanceof Page page) {
+                pages.put(Layout.offsetOf(block), page.share());
+              }
+            });
+    long stored = cache.storedLength(file.block);
+    boolean isWhole = (long) pages.headMap(stored).size() * Blocks.SIZE >= stored;
+    return new LostChange.Copy(file.size, file.modified, pages, isWhole);
   }
 
   /** True once. */

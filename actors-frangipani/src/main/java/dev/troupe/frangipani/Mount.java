@@ -14,13 +14,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** All that a workstation throws away when it loses its lease: locks, cache and open files. */
+/** The locks, cache and open files of a workstation under one lease. */
 abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMount {
   private static final int MOST_HINTS = 4096;
 
@@ -36,6 +38,8 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
   private final Deque<Condition> conditions = new ArrayDeque<>();
   private final Map<Long, Integer> openCounts = new HashMap<>();
   private final Set<Long> onlyRead = new HashSet<>();
+  private final Set<OpenFile> openFiles = new LinkedHashSet<>();
+  private final Set<Consumer<Mount>> duties = new LinkedHashSet<>();
   private long handles;
   private long ticks;
   private Reason end;
@@ -70,6 +74,16 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
   /** Of one open file, or of everything. It tells of lost changes. */
   void sync(Call<Void> call, Optional<OpenFile> file) {
     flush(call);
+  }
+
+  /** A program closes a file. The call ends as {@code sync-close} says. */
+  void onClose(OpenFile file, Call<Void> call) {
+    call.succeed(null);
+  }
+
+  /** Waits for the write-back of what is closed. */
+  void afterClosedFiles(Call<?> call, Runnable then) {
+    then.run();
   }
 
   /** Puts all changes in place. */
@@ -165,6 +179,43 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
     return ++handles;
   }
 
+  /** Takes over from the mount whose lease is lost. */
+  final void succeed(Mount lost) {
+    handles = lost.handles;
+    cache.observe(lost.cache.highestVersion());
+    lost.openFiles.forEach(this::add);
+    lost.openFiles.clear();
+    lost.duties.forEach(duty -> duty.accept(this));
+  }
+
+  /** The next mount runs the duty if the lease is lost before the returned action has run. */
+  final Runnable leaveToSuccessor(Consumer<Mount> duty) {
+    duties.add(duty);
+    return () -> duties.remove(duty);
+  }
+
+  final void add(OpenFile file) {
+    file.mount = this;
+    openFiles.add(file);
+    onOpened(Layout.inode(file.inode));
+  }
+
+  /** The file fails from now on. */
+  final void leaveBehind(OpenFile file, Mount lost) {
+    file.mount = lost;
+    remove(file);
+  }
+
+  private void remove(OpenFile file) {
+    if (openFiles.remove(file)) {
+      onClosed(Layout.inode(file.inode));
+    }
+  }
+
+  final List<OpenFile> openFiles() {
+    return List.copyOf(openFiles);
+  }
+
   final void onOpened(long lock) {
     openCounts.merge(lock, 1, Integer::sum);
   }
@@ -180,11 +231,9 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
   final void close(OpenFile file, Call<Void> call) {
     Runnable forget =
         () -> {
-          if (equals(file.mount) && !file.closed) {
-            onClosed(Layout.inode(file.inode));
-          }
+          remove(file);
           file.closed = true;
-          call.succeed(null);
+          onClose(file, call);
         };
     if (!file.closed && file.writes && !equals(file.mount)) {
       file.closed = true;
@@ -202,6 +251,7 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
 
   final void closeAll() {
     openCounts.clear();
+    openFiles.clear();
   }
 
   @Override

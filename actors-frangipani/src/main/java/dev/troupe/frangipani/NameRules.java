@@ -109,6 +109,9 @@ final class NameRules {
       }
       unlink(tx, target);
     }
+    if (moved.isDirectory() && source.parent().block != target.parent().block) {
+      tx.relyOnAllRead(); // else two moves could form a cycle
+    }
     Directory.remove(tx, source.parent(), source.name());
     Directory.add(tx, target.parent(), target.name(), changed(tx, moved));
   }

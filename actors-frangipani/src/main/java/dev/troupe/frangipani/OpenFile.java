@@ -3,9 +3,11 @@ package dev.troupe.frangipani;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import java.util.Set;
 
-/** A file that is open at one workstation, for one lease. It outlives the file's last name. */
+/** A file that is open at one workstation. It outlives the file's last name. */
 public final class OpenFile {
-  final Mount mount;
+  /** An earlier one than the workstation's if the file has not outlived a lost lease. */
+  Mount mount;
+
   final long number;
   final String path;
   final long inode;
@@ -14,6 +16,9 @@ public final class OpenFile {
   final boolean writes;
   boolean closed;
   boolean hasLocked;
+
+  /** It fails if any change of the workstation is lost. */
+  boolean isWitness;
 
   /** Where a sequential reader has begun, where it goes on, and how far its reads are prepared. */
   long sequentialFrom;

@@ -9,6 +9,10 @@ import java.util.function.Consumer;
 interface Operation<T> {
   T run(Transaction tx);
 
+  default boolean mayRun(Mount mount) {
+    return mount.isUsable();
+  }
+
   default void execute(Mount mount, Call<T> call) {
     new Execution<>(mount, call, this).attempt();
   }

@@ -5,6 +5,7 @@ import dev.troupe.frangipani.lock.Mode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -36,6 +37,8 @@ final class Transaction {
   private final List<Runnable> effects = new ArrayList<>();
   private Instant now;
   private boolean privileged;
+  private boolean throughOpenFile;
+  private boolean reliesOnAllRead;
   private Confinement confinement;
 
   Transaction(Mount mount, String subject, Set<Long> acquired) {
@@ -83,6 +86,24 @@ final class Transaction {
     }
   }
 
+  /** Asks for the missing ones together, which spares a round trip for each. */
+  void lockAll(Map<Long, Mode> locks) {
+    locks.forEach((lock, mode) -> needs.add(new Need(lock, mode)));
+    locks.forEach(mount.clerk::prefetch);
+    locks.forEach(this::lock);
+  }
+
+  /** After a lost lease the change is kept only if no inode that it has read has changed. */
+  void relyOnAllRead() {
+    reliesOnAllRead = true;
+  }
+
+  void onNamed(Inode directory, DirectoryEntry entry) {
+    if (mount instanceof LiveMount live) {
+      live.losses.paths.onNamed(directory.block, entry.name(), Layout.inode(entry.inode()));
+    }
+  }
+
   private boolean permits(long lock, Mode mode) {
     return mount.clerk.permits(lock, mode, !acquired.isEmpty() && acquired.contains(lock));
   }
@@ -120,6 +141,7 @@ final class Transaction {
 
   Inode inode(OpenFile open, Mode intent) {
     open.requireOpenAt(mount);
+    throughOpenFile = true;
     Inode inode = inode(open.inode, intent);
     if (inode.isFree() || inode.generation != open.generation) {
       throw Reason.DAMAGED.at(subject, "the open file is gone");
@@ -207,14 +229,17 @@ final class Transaction {
   /** Of a file whose inode is edited, too. */
   void truncate(Inode file, long size) {
     onCommit(() -> mount.cache.truncate(file.block, size));
+    onCommit(() -> writer().unwritten.onTruncated(file.block, size));
   }
 
   OpenFile open(String path, Inode file, Set<OpenFlag> flags) {
     if (flags.contains(OpenFlag.WRITE) && isReadOnly()) {
       throw Reason.READ_ONLY.at(subject);
     }
-    onCommit(() -> mount.onOpened(file.block));
-    return new OpenFile(mount, mount.nextHandle(), path, file, flags);
+    OpenFile open = new OpenFile(mount, mount.nextHandle(), path, file, flags);
+    throughOpenFile = true;
+    onCommit(() -> mount.add(open));
+    return open;
   }
 
   void onListed(List<DirectoryEntry> entries) {
@@ -251,6 +276,10 @@ final class Transaction {
   void commit() {
     if (!edited.isEmpty()) {
       writer().writeBack.admit(subject);
+      writer().unwritten.onCommit(edited, reliesOnAllRead ? needs : List.of());
+      if (!throughOpenFile) {
+        writer().writeBack.requestSoon(); // no close will follow
+      }
     }
     long version = version();
     for (Metadata metadata : edited) {

@@ -305,7 +305,7 @@ public final class Vfs {
                   if (file.writes && !file.mount.equals(mount)) {
                     call.fail(Reason.LEASE_LOST);
                   } else {
-                    call.succeed(null);
+                    mount.onClose(file, call);
                   }
                 }));
   }
@@ -331,9 +331,13 @@ public final class Vfs {
         .repeatWhile(granted -> waits && !granted, mount -> locks.mayHaveChanged(mount, file));
   }
 
+  /** Closed files count. {@code umount} asks for this first, and waits for nothing else. */
   public VfsCall<Usage> usage() {
     return call(
-        "statfs", (mount, call) -> mount.whenUsable(call, () -> mount.petal.usage(call::succeed)));
+        "statfs",
+        (mount, call) ->
+            mount.whenUsable(
+                call, () -> mount.afterClosedFiles(call, () -> mount.petal.usage(call::succeed))));
   }
 
   private OpenFile opened(Transaction tx, String path, Inode file, Set<OpenFlag> flags) {

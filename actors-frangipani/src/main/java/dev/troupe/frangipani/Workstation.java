@@ -2,6 +2,7 @@ package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.petal.Hints;
+import dev.troupe.frangipani.rescue.Rescue;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The paper's file server: one actor with its clerk, cache and Petal driver. It is mounted until it
- * is unmounted; when it loses its lease it throws its {@link Mount} away and mounts again.
+ * is unmounted; when it loses its lease it mounts again, and {@link Reclaim}s what it can.
  */
 final class Workstation {
   private static final Logger LOG = LoggerFactory.getLogger(Workstation.class);
@@ -46,9 +47,11 @@ final class Workstation {
   /** The oldest first. */
   private final Set<Call<?>> waiting = new LinkedHashSet<>();
 
-  private final Losses losses = new Losses();
+  private final Losses losses;
   private Mount mount;
   private boolean midway;
+  private boolean givesUp;
+  private long tickedNanos;
   private FrangipaniException end;
   private OptionalLong unmountingSince = OptionalLong.empty();
 
@@ -58,11 +61,15 @@ final class Workstation {
       NodeWorld world,
       Hints hints,
       Optional<String> snapshot,
+      Rescue rescue,
       Consumer<FrangipaniException> onStop) {
     this.settings = settings;
     this.world = world;
     this.hints = hints;
     this.onStop = onStop;
+    tickedNanos = world.clock().monotonicNanos();
+    int names = Math.max(1024, settings.workstation().maxLocks() / 2);
+    losses = new Losses(new KnownPaths(names, this::isInUse), rescue);
     self =
         world
             .network()
@@ -82,13 +89,15 @@ final class Workstation {
       NodeWorld world,
       Hints hints,
       Optional<String> snapshot,
+      Rescue rescue,
       Consumer<FrangipaniException> onStop) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.lock().tick());
           return Behaviors.setup(
               context ->
-                  new Workstation(context, settings, world, hints, snapshot, onStop).mounted());
+                  new Workstation(context, settings, world, hints, snapshot, rescue, onStop)
+                      .mounted());
         });
   }
 
@@ -128,7 +137,8 @@ final class Workstation {
     }
     if (mount.end() == null) {
       return Behaviors.same();
-    } else if (mount instanceof LiveMount lost && unmountingSince.isEmpty()) {
+    } else if (mount instanceof LiveMount lost
+        && (unmountingSince.isEmpty() || (lost.hasUnwritten() && !givesUp))) {
       return leaseLost(lost);
     }
     end = mount.end().at("the file system");
@@ -141,14 +151,19 @@ final class Workstation {
         "{} has lost its lease, with {} unwritten bytes, and mounts again",
         self,
         lost.status().dirtyBytes());
-    lost.cache.dirtyInodes().forEach(losses::add);
-    mount = new LiveMount(settings, world, hints, self, losses);
-    lost.cache.discard();
+    mount = lost.successor(hints, self);
     if (lost.kernel != null) {
       lost.kernel.attachTo(mount);
     }
     List.copyOf(waiting).forEach(call -> call.begin(mount));
+    if (unmountingSince.isPresent()) {
+      mount.when(waiting::isEmpty, mount::unmount);
+    }
     return settle();
+  }
+
+  private boolean isInUse(long lock) {
+    return mount.isOpen(lock) || mount.cache.isDirty(lock);
   }
 
   private void onCall(Call<?> call) {
@@ -164,7 +179,18 @@ final class Workstation {
     }
   }
 
+  /** The time in which this process has stood still counts against no limit. */
+  private void excusePause(long now) {
+    long pause = now - tickedNanos;
+    tickedNanos = now;
+    if (pause > settings.lock().lease().toNanos() / 2) {
+      waiting.forEach(call -> call.sinceNanos += Math.min(pause, now - call.sinceNanos));
+      unmountingSince = unmountingSince.isPresent() ? OptionalLong.of(now) : unmountingSince;
+    }
+  }
+
   private void onTick(long now) {
+    excusePause(now);
     long limit = settings.workstation().timeLimit().toNanos();
     waiting.stream()
         .takeWhile(call -> now - call.sinceNanos > limit)
@@ -175,6 +201,7 @@ final class Workstation {
     long patience =
         losesChanges() || !waiting.isEmpty() ? limit : settings.lock().lease().toNanos() / 2;
     if (unmountingSince.isPresent() && now - unmountingSince.getAsLong() > patience) {
+      givesUp = true;
       mount.end(losesChanges() ? Reason.LEASE_LOST : Reason.CLOSED);
     }
   }
@@ -185,6 +212,9 @@ final class Workstation {
 
   private Behavior<Command> onPostStop() {
     world.network().unregister(self.actor());
+    if (mount instanceof LiveMount live) {
+      losses.onStop(live.withChanges());
+    }
     onStop.accept(
         end != null
             ? end

@@ -45,6 +45,7 @@ final class WriteBack {
   private final List<Runnable> heldBack = new ArrayList<>();
   private List<Long> orphans = List.of();
   private boolean wanted;
+  private boolean wantedSoon;
   private boolean placesAll;
   private boolean running;
   private boolean refused;
@@ -53,6 +54,7 @@ final class WriteBack {
   private int mostParts;
   private long runningBytes;
   private long cleanAtNanos;
+  private long writtenAtNanos;
 
   WriteBack(LiveMount mount) {
     this.mount = mount;
@@ -61,6 +63,7 @@ final class WriteBack {
     logs = new Logs(petal);
     settings = mount.settings.workstation();
     cleanAtNanos = mount.world.clock().monotonicNanos();
+    writtenAtNanos = cleanAtNanos;
   }
 
   /** Holds a writer back while too much is dirty. */
@@ -81,6 +84,23 @@ final class WriteBack {
   long request() {
     wanted = true;
     return count + 1;
+  }
+
+  /** Asks for a write-back once {@code close-behind} has passed since the last one began. */
+  void requestSoon() {
+    wantedSoon = true;
+  }
+
+  /** Runs the work when all that was asked for is durable, or Petal is full. */
+  void afterRequested(Call<?> call, Runnable then) {
+    long number = wanted || wantedSoon ? request() : count;
+    mount.when(() -> call.isOver() || refused || hasEnded(number), then);
+  }
+
+  private boolean isTimeForNextBatch() {
+    return wantedSoon
+        && mount.world.clock().monotonicNanos() - writtenAtNanos
+            >= settings.closeBehind().toNanos();
   }
 
   /** Begins to put in place what the lock covers. */
@@ -125,6 +145,7 @@ final class WriteBack {
 
   /** After each message of the workstation. */
   void beginIfDue() {
+    wanted |= !running && isTimeForNextBatch();
     boolean writesRecord = wanted || isFull();
     boolean places = placesAll || !toPlace.isEmpty() || deferred.areDue();
     if (running || !(writesRecord || places || !awaitingNext.isEmpty())) {
@@ -147,6 +168,9 @@ final class WriteBack {
   private void writeDirty(boolean all) {
     runningBytes = cache.dirtyBytes();
     cleanAtNanos = mount.world.clock().monotonicNanos();
+    writtenAtNanos = cleanAtNanos;
+    wantedSoon = false;
+    mount.unwritten.onWriteBack();
     Cache.Dirty dirty = cache.takeDirty();
     if (Unplaced.bytes(dirty.ordered()) <= FEW_BYTES) {
       writeFew(dirty, all);
@@ -270,6 +294,7 @@ final class WriteBack {
 
   private void onDurable(Cache.Dirty dirty) {
     dirty.onWritten().run();
+    mount.unwritten.onDurable();
     runningBytes = 0;
     endSyncs();
   }

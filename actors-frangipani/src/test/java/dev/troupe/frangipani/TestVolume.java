@@ -33,6 +33,8 @@ public final class TestVolume implements AutoCloseable {
             Map.of(
                 "troupe.journal.dir",
                 folder.resolve("journal").toString(),
+                "troupe.frangipani.workstation.rescue-folder",
+                folder.resolve("rescue").toString(),
                 PetalServer.DISK_DISPATCHER + ".thread-pool-executor.fixed-pool-size",
                 "3",
                 "pekko.persistence.journal.plugin",

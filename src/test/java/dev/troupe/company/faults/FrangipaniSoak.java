@@ -302,7 +302,10 @@ class FrangipaniSoak {
   private static JavaProcess dirty(String name) throws TimeoutException {
     JavaProcess process =
         JavaProcess.of(DirtyWorkstation.class)
-            .jvmArgs("-XX:TieredStopAtLevel=1")
+            .jvmArgs(
+                "-XX:TieredStopAtLevel=1",
+                "-Dtroupe.frangipani.workstation.close-behind=1h",
+                "-Dtroupe.frangipani.workstation.rescue-folder=" + folder)
             .args(uri(0).toString(), "/" + name, folder.resolve(name + ".go").toString())
             .in(folder, name)
             .start();

@@ -23,7 +23,7 @@ final class AimedFaults {
 
   void strike() {
     Duration lasting = Duration.ofMillis(sim.random().nextLong(900, 2000));
-    switch (sim.random().nextInt(8)) {
+    switch (sim.random().nextInt(10)) {
       case 0, 1 ->
           amidWriteBack(
               node -> {
@@ -33,6 +33,8 @@ final class AimedFaults {
       case 2, 3 -> amidWriteBack(node -> holdBack(node, lasting));
       case 4, 5 ->
           cutOff(Set.of(world.watch.lockNode(), "w" + sim.random().nextInt(1, 4)), lasting);
+      case 6 -> amidWriteBack(node -> freeze(node, lasting));
+      case 7 -> freeze("w" + sim.random().nextInt(1, 4), lasting);
       default -> changeServers();
     }
   }
@@ -50,6 +52,18 @@ final class AimedFaults {
           }
           return true;
         };
+  }
+
+  /** Beyond its lease, and now and then once more while it reclaims. */
+  private void freeze(String workstation, Duration lasting) {
+    SimNode node = sim.node(workstation);
+    node.pause();
+    sim.schedule(lasting, node::resume);
+    if (sim.random().nextInt(3) == 0) {
+      Duration again = lasting.plusMillis(sim.random().nextLong(5, 90));
+      sim.schedule(again, node::pause);
+      sim.schedule(again.plusSeconds(1), node::resume);
+    }
   }
 
   /** Its writes arrive when its lease is over. */

@@ -115,7 +115,10 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
     usual.ifPresent(UsualFaults::stop);
   }
 
-  /** Each third seed has so little room that blocks and locks are evicted all the time. */
+  /**
+   * Each third seed has so little room that blocks and locks are evicted all the time, and writes
+   * closed files back soon. The others leave more to reclaim.
+   */
   private static WorkstationSettings tuned(WorkstationSettings usual, long seed) {
     return seed % 3 == 0
         ? new WorkstationSettings(
@@ -124,7 +127,10 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
             Duration.ofMillis(100),
             usual.timeLimit(),
             usual.maxCalls(),
-            usual.exitGrace())
+            usual.exitGrace(),
+            Duration.ofMillis(40),
+            seed % 9 == 0,
+            usual.rescueFolder())
         : usual;
   }
 }

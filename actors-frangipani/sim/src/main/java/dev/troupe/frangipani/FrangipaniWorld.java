@@ -62,7 +62,7 @@ final class FrangipaniWorld implements AutoCloseable {
           disk-dispatcher { simulated-delay-min = 50 us, simulated-delay-max = 1 ms }
         }
         lock { lease = 800 ms, tick = 40 ms }
-        workstation { time-limit = 4 s }
+        workstation { time-limit = 4 s, close-behind = 30 s }
       }
       """);
 
@@ -85,6 +85,7 @@ final class FrangipaniWorld implements AutoCloseable {
   final ProtocolWatch watch;
   final Map<String, SimulatedDisk> disks = new TreeMap<>();
   final SimulatedHints hints = new SimulatedHints(this);
+  final SimulatedRescue rescue = new SimulatedRescue(this);
   Filter filter = (from, message) -> true;
   private final SimulatedGroup group = new SimulatedGroup();
   private final Map<String, Supplier<FrangipaniClient>> mounts = new HashMap<>();
@@ -118,7 +119,8 @@ final class FrangipaniWorld implements AutoCloseable {
             mounts.put(
                 name,
                 () ->
-                    FrangipaniClient.mount(context.getSystem(), own, world(node), hints.at(name)));
+                    FrangipaniClient.mount(
+                        context.getSystem(), own, world(node), hints.at(name), rescue));
             clients.put(name, mount(name));
           });
     }

@@ -4,6 +4,7 @@ import dev.troupe.frangipani.lock.LockMessage.Renew;
 import dev.troupe.frangipani.lock.LockMessage.Renewed;
 import dev.troupe.frangipani.lock.LockMessage.Unmount;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,8 +21,20 @@ final class LeaseTimes {
   private final Map<Long, Promise> byLease = new HashMap<>();
   private final Set<Long> unmounted = new HashSet<>();
 
+  private final Map<Address, Set<Long>> noncesByClerk = new HashMap<>();
+  private final Map<String, Integer> lostByNode = new HashMap<>();
+
+  /** How often the node's workstations have asked for a further lease. */
+  int lostAt(String node) {
+    return lostByNode.getOrDefault(node, 0);
+  }
+
   void onSend(KryoMessage message, Duration now) {
     if (message instanceof Renew renew) {
+      Set<Long> nonces = noncesByClerk.computeIfAbsent(renew.from(), clerk -> new HashSet<>());
+      if (nonces.add(renew.nonce()) && nonces.size() > 1) {
+        lostByNode.merge(renew.from().node(), 1, Integer::sum);
+      }
       sent.putIfAbsent(new Renewal(renew.nonce(), renew.sentNanos()), now);
     } else if (message instanceof Unmount unmount) {
       unmounted.add(unmount.nonce());

@@ -61,7 +61,7 @@ final class ProtocolWatch {
   private final Collection<SimulatedDisk> disks;
   private final Map<OrderId, List<Long>> orderedStamps = new HashMap<>();
   private final Map<String, Long> counts = new TreeMap<>();
-  private final LeaseTimes leases = new LeaseTimes();
+  final LeaseTimes leases = new LeaseTimes();
   private final FileEnds ends = new FileEnds();
   private final Set<WriteId> seen = new HashSet<>();
   private final Map<WriteId, Sent> unanswered = new LinkedHashMap<>();

@@ -4,25 +4,39 @@ import dev.troupe.frangipani.FrangipaniException.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
  * The answers of one workstation that a crash could still make untrue. They enter the history when
  * a sync has vouched for them. Else their changes may or may not have happened, and their reads do
- * not count.
+ * not count. A change that outlives a lost lease may take effect as late as that sync.
  */
 final class Unsynced {
   private final List<Runnable> answers = new ArrayList<>();
+  private final IntSupplier lostLeases;
   private long changes;
   private long synced;
   private boolean syncing;
 
-  void onAnswer(boolean hasChanged, Runnable record) {
+  Unsynced(IntSupplier lostLeases) {
+    this.lostLeases = lostLeases;
+  }
+
+  void onAnswer(boolean hasChanged, Runnable record, Runnable recordLate) {
     changes += hasChanged ? 1 : 0;
     if (changes == synced) {
       record.run();
     } else {
-      answers.add(record);
+      int lost = lostLeases.getAsInt();
+      answers.add(
+          () -> {
+            if (lost == lostLeases.getAsInt()) {
+              record.run();
+            } else if (hasChanged) {
+              recordLate.run();
+            }
+          });
     }
   }
 

@@ -34,7 +34,7 @@ public record VfsSimulation(String replay, Optional<Consumer<String>> trace)
     troupe.frangipani {
       petal { partitions = 2, least-copies = 1, heartbeat = 80 ms, kept-free = 8 MiB }
       lock { lease = 800 ms, tick = 40 ms }
-      workstation.time-limit = 4 s
+      workstation { time-limit = 4 s, close-behind = 150 ms }
     }
     """);
 

@@ -69,7 +69,11 @@ final class Workload {
         (same, known) ->
             known != null && known.life() == life
                 ? known
-                : new Station(name, life, new Unsynced(), List.of(new SimUser(), new SimUser())));
+                : new Station(
+                    name,
+                    life,
+                    new Unsynced(() -> world.watch.leases.lostAt(name)),
+                    List.of(new SimUser(), new SimUser())));
   }
 
   void step() {
@@ -133,7 +137,8 @@ final class Workload {
                         () -> {
                           answered++;
                           operation.ok(output, at);
-                        });
+                        },
+                        () -> operation.ok(output, now()));
               }
               return output;
             });

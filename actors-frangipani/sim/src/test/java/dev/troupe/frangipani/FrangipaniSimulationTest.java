@@ -27,6 +27,7 @@ class FrangipaniSimulationTest {
             "downgrades",
             "grants with blocks",
             "false hints",
+            "reclaims that keep changes",
             "writes of replays",
             "maps with a catch-up",
             "bad sectors",

@@ -96,14 +96,19 @@ class RecoveryTest extends Scene {
 
   @Test
   void petalRefusesTheWritesOfALeaseThatIsOver() {
-    append("w1", "/f", "lost");
+    append("w1", "/f", "kept");
     world.filter =
         (from, message) ->
             !(message instanceof Over || (from.equals("w1") && message instanceof Renew));
     sim.runUntil(() -> world.watch.counts().of("logs recovered") == 1, FrangipaniWorld.LIMIT);
-    assertThat(failure("w1", FrangipaniClient::sync)).isEqualTo(Reason.LEASE_LOST);
-    assertThat(world.watch.counts().of("late writes refused")).isPositive();
+    CompletionStage<Void> synced = world.on("w1", FrangipaniClient::sync);
     assertThat(names("w2", "/")).isEmpty();
+    sim.runFor(FrangipaniWorld.LEASE.dividedBy(8));
+    assertThat(world.watch.counts().of("late writes refused")).isPositive();
+
+    world.filter = (from, message) -> true;
+    sim.await(synced, FrangipaniWorld.LIMIT);
+    assertThat(read("w2", "/f")).isEqualTo("kept");
   }
 
   @Test
@@ -145,7 +150,7 @@ class RecoveryTest extends Scene {
     sync("w1");
     append("w1", "/f", "tail");
     sim.node("w1").pause();
-    assertThat(read("w2", "/f")).isEqualTo("head");
+    append("w2", "/f", "!");
     sim.node("w1").resume();
     OpenFile again = open("w1", "/f");
     assertSound("w1");

@@ -24,9 +24,10 @@ import org.slf4j.LoggerFactory;
 class StateDiagramsTest {
   private static final Path README = Path.of("../README.md");
   private static final Pattern TRANSITION =
-      Pattern.compile("(the lock server|lock \\w+) goes from (\\w+) to (\\w+)");
+      Pattern.compile("(the lock server|a lease|lock \\w+) goes from (\\w+) to (\\w+)");
 
   private final Set<String> ofServer = new TreeSet<>();
+  private final Set<String> ofLeases = new TreeSet<>();
   private final Set<String> ofLocks = new TreeSet<>();
   private final Logger log = (Logger) LoggerFactory.getLogger("dev.troupe.frangipani.lock");
   private final AppenderBase<ILoggingEvent> listener =
@@ -35,7 +36,12 @@ class StateDiagramsTest {
         protected void append(ILoggingEvent event) {
           Matcher line = TRANSITION.matcher(event.getFormattedMessage());
           if (line.matches()) {
-            Set<String> seen = line.group(1).equals("the lock server") ? ofServer : ofLocks;
+            Set<String> seen =
+                switch (line.group(1)) {
+                  case "the lock server" -> ofServer;
+                  case "a lease" -> ofLeases;
+                  default -> ofLocks;
+                };
             seen.add(line.group(2) + " --> " + line.group(3));
           }
         }
@@ -59,16 +65,20 @@ class StateDiagramsTest {
   @Test
   void eachTransitionIsDrawnAndEachArrowIsTaken() throws IOException {
     Set<String> drawnForServer = StateDiagram.arrows(README, "The lock server");
+    Set<String> drawnForLeases = StateDiagram.arrows(README, "A lease at a workstation");
     Set<String> drawnForLocks = StateDiagram.arrows(README, "A lock at a clerk");
     // Only a few seeds, such as 30, have a grant that ends a revoke.
     for (long seed = 30; seed <= 102; seed++) {
       FrangipaniSimulationTest.SIMULATION.run(seed);
-      if (ofServer.containsAll(drawnForServer) && ofLocks.containsAll(drawnForLocks)) {
+      if (ofServer.containsAll(drawnForServer)
+          && ofLocks.containsAll(drawnForLocks)
+          && ofLeases.containsAll(drawnForLeases)) {
         break;
       }
     }
 
     assertThat(ofServer).containsExactlyInAnyOrderElementsOf(drawnForServer);
+    assertThat(ofLeases).containsExactlyInAnyOrderElementsOf(drawnForLeases);
     assertThat(ofLocks).containsExactlyInAnyOrderElementsOf(drawnForLocks);
   }
 }

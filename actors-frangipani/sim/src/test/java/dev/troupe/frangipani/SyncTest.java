@@ -27,7 +27,10 @@ class SyncTest extends Scene {
         usual.writeBehind(),
         usual.timeLimit(),
         usual.maxCalls(),
-        usual.exitGrace());
+        usual.exitGrace(),
+        usual.closeBehind(),
+        usual.syncClose(),
+        usual.rescueFolder());
   }
 
   private List<Put> putsOf(Runnable work) {

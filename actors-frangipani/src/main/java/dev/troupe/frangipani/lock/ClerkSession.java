@@ -8,6 +8,7 @@ import dev.troupe.frangipani.lock.LockMessage.Step;
 import dev.troupe.frangipani.lock.LockMessage.Unmount;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -29,6 +30,11 @@ public final class ClerkSession {
     void onStep(Step step);
 
     void onOver();
+
+    /** Goes to the lock server's status with each renewal. */
+    default String notice() {
+      return "";
+    }
   }
 
   private static final int RENEWALS_PER_LEASE = 6;
@@ -40,6 +46,8 @@ public final class ClerkSession {
   private final long nonce;
   private Lease lease;
   private long renewedNanos;
+  private long offsetAtAsk;
+  private long offsetAtRenewal;
   private boolean unanswered;
   private long epoch;
   private Address server;
@@ -66,8 +74,14 @@ public final class ClerkSession {
     return Math.max(0, lease.length().toNanos() / 4 * 3 - age());
   }
 
+  /** The monotonic clock stops while a machine is suspended, and only the wall clock shows that. */
   private long age() {
-    return world.clock().monotonicNanos() - renewedNanos;
+    long now = world.clock().monotonicNanos();
+    return now - renewedNanos + Math.max(0, wallOffset(now) - offsetAtRenewal);
+  }
+
+  private long wallOffset(long now) {
+    return TimeUnit.MILLISECONDS.toNanos(world.clock().wallMillis()) - now;
   }
 
   public void onMessage(LockMessage message) {
@@ -76,6 +90,7 @@ public final class ClerkSession {
           || (lease.id() == renewed.lease().id() && renewed.sentNanos() - renewedNanos > 0)) {
         lease = renewed.lease();
         renewedNanos = renewed.sentNanos();
+        offsetAtRenewal = offsetAtAsk;
         unanswered = false;
         listener.onRenewed(lease);
       }
@@ -131,7 +146,13 @@ public final class ClerkSession {
     if (unmount != null) {
       ask(unmount);
     } else if (lease == null || age() > lease.length().toNanos() / RENEWALS_PER_LEASE) {
-      ask(new Renew(self, nonce, lease == null ? 0 : lease.id(), world.clock().monotonicNanos()));
+      ask(
+          new Renew(
+              self,
+              nonce,
+              lease == null ? 0 : lease.id(),
+              world.clock().monotonicNanos(),
+              listener.notice()));
     }
     if (channel != null) {
       channel.tick();
@@ -140,6 +161,9 @@ public final class ClerkSession {
 
   /** Looks for another server only when the known one has left a message unanswered. */
   private void ask(LockMessage message) {
+    if (!unanswered) {
+      offsetAtAsk = wallOffset(world.clock().monotonicNanos());
+    }
     if (server != null) {
       world.network().send(server, message);
     }

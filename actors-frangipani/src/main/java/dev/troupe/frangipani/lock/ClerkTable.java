@@ -10,8 +10,10 @@ import dev.troupe.frangipani.petal.Leases;
 import dev.troupe.kryo.KryoMessage;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -57,12 +59,12 @@ public record ClerkTable(long epoch, long serial, long highest, List<Lease> rows
 
   /**
    * Empty while all logs are in use. The last one is kept for a workstation that comes to recover
-   * the others.
+   * the others. A reserved slot is given only if no other is free.
    */
-  Optional<Lease> admit(Renew ask, Duration length) {
+  Optional<Lease> admit(Renew ask, Duration length, Set<Integer> reserved) {
     return IntStream.range(0, live().isEmpty() ? Lease.SLOTS : Lease.SLOTS - 1)
         .filter(slot -> rows.stream().noneMatch(row -> row.slot() == slot))
         .mapToObj(slot -> new Lease(highest + 1, ask.nonce(), slot, ask.from(), length, false, 0))
-        .findFirst();
+        .min(Comparator.comparing(lease -> reserved.contains(lease.slot())));
   }
 }

@@ -24,9 +24,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,11 +41,14 @@ final class Clerks {
    */
   private static final int MOUNTS_PER_FENCE = 1024;
 
+  private static final int MOST_RESERVED_SLOTS = 64;
+
   private final class Session {
     final Lease lease;
     final Channel channel;
     long heardNanos = world.clock().monotonicNanos();
     long silentTicks;
+    String notice = "";
 
     Session(Lease lease) {
       this.lease = lease;
@@ -65,6 +71,13 @@ final class Clerks {
   private final Address self;
   private final SortedMap<Long, Session> byLease = new TreeMap<>();
   private final Map<Long, Session> byNonce = new HashMap<>();
+
+  /**
+   * Those of the last expired leases, the oldest first. A slot decides which inodes a workstation
+   * allocates, and the old one may come back with new files in these.
+   */
+  private final Set<Integer> reservedSlots = new LinkedHashSet<>();
+
   private ClerkTable table;
   private Leases fenced = Leases.NONE;
   private Leases fence = Leases.NONE;
@@ -77,6 +90,7 @@ final class Clerks {
     this.table = table;
     table.live().forEach(this::open);
     table.expired().forEach(this::askToRecover);
+    reserveSlots();
     send();
   }
 
@@ -87,6 +101,7 @@ final class Clerks {
             session -> {
               session.heardNanos = world.clock().monotonicNanos();
               session.silentTicks = 0;
+              session.notice = Objects.requireNonNullElse(renew.notice(), "");
             });
   }
 
@@ -99,7 +114,11 @@ final class Clerks {
     if (session.isPresent()) {
       world.network().send(renew.from(), new Renewed(session.get().lease, renew.sentNanos()));
     } else if (renew.lease() == 0) {
-      return table.admit(renew, settings.lease()).<LockEvent>map(Leased::new).stream().toList();
+      return table
+          .admit(renew, settings.lease(), reservedSlots)
+          .<LockEvent>map(Leased::new)
+          .stream()
+          .toList();
     } else {
       world.network().send(renew.from(), new Over(renew.nonce()));
     }
@@ -182,12 +201,20 @@ final class Clerks {
       open(leased.lease());
     } else if (event instanceof Expired expired) {
       end(expired.lease());
+      reserveSlots();
     } else if (event instanceof Assigned assigned) {
       table.expired().stream()
           .filter(dead -> dead.id() == assigned.lease())
           .forEach(this::askToRecover);
     } else if (event instanceof Closed closed) {
       end(closed.lease());
+    }
+  }
+
+  private void reserveSlots() {
+    table.expired().forEach(dead -> reservedSlots.add(dead.slot()));
+    while (reservedSlots.size() > MOST_RESERVED_SLOTS) {
+      reservedSlots.remove(reservedSlots.iterator().next());
     }
   }
 
@@ -226,6 +253,14 @@ final class Clerks {
   }
 
   LockStatus status(boolean recovering, int locks) {
-    return new LockStatus(recovering, byLease.size(), table.expired().size(), locks);
+    return new LockStatus(
+        recovering,
+        byLease.size(),
+        table.expired().size(),
+        locks,
+        byLease.values().stream()
+            .map(session -> session.notice)
+            .filter(it -> !it.isEmpty())
+            .toList());
   }
 }

@@ -14,8 +14,16 @@ public sealed interface LockMessage extends KryoMessage {
    *
    * @param lease 0 while the clerk has none
    * @param sentNanos by the clerk's clock; it comes back in the answer
+   * @param notice of lost changes, for the status; empty without any, and null from 60466c04, which
+   *     skips it
    */
-  record Renew(Address from, long nonce, long lease, long sentNanos) implements LockMessage {}
+  @Growing
+  record Renew(Address from, long nonce, long lease, long sentNanos, String notice)
+      implements LockMessage {
+    public Renew(Address from, long nonce, long lease, long sentNanos) {
+      this(from, nonce, lease, sentNanos, "");
+    }
+  }
 
   /** The lease holds, counted from the sending. */
   record Renewed(Lease lease, long sentNanos) implements LockMessage {}

@@ -5,7 +5,6 @@ import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.OpenFile;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -60,9 +59,9 @@ final class Volume {
     }
   }
 
-  /** An open file that stands for the present lease, since it fails under any later one. */
+  /** An open file that fails once the workstation has lost a change. */
   OpenFile witness() {
-    return call(files -> files.open("/", Set.of(), 0));
+    return call(FrangipaniClient::openWitness);
   }
 
   /**
@@ -97,7 +96,7 @@ final class Volume {
   }
 
   /**
-   * The first sync after a lost lease only tells of that. A file that was open then fails the
+   * The first sync after a loss only tells of that. An open file that has lost changes fails the
    * second, too.
    */
   private void pastOldLoss(Function<FrangipaniClient, CompletionStage<Void>> sync) {

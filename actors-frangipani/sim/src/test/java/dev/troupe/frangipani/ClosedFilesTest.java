@@ -1,0 +1,62 @@
+package dev.troupe.frangipani;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+class ClosedFilesTest {
+  private static final Duration BEHIND = Duration.ofMillis(200);
+
+  private static WorkstationSettings closing(WorkstationSettings usual, boolean waits) {
+    return new WorkstationSettings(
+        usual.cache(),
+        usual.maxLocks(),
+        usual.writeBehind(),
+        usual.timeLimit(),
+        usual.maxCalls(),
+        usual.exitGrace(),
+        BEHIND,
+        waits,
+        usual.rescueFolder());
+  }
+
+  @Nested
+  class ByDefault extends Scene {
+    ByDefault() {
+      super(FrangipaniWorld.SETTINGS, usual -> closing(usual, false));
+    }
+
+    @Test
+    void closedFilesAndLaterRenamesAreWrittenInBatches() {
+      IntStream.range(0, 20).forEach(file -> append("w1", "/" + file, "text"));
+      sim.runFor(BEHIND.multipliedBy(2));
+      assertThat(on("w1", FrangipaniClient::status))
+          .matches(status -> status.dirtyBytes() == 0 && status.writeBacks() <= 2);
+      on("w1", fs -> fs.rename("/0", "/renamed", false));
+      sim.runFor(BEHIND.multipliedBy(2));
+      sim.node("w1").crash();
+
+      assertThat(names("w2", "/")).hasSize(20);
+      assertThat(read("w2", "/renamed")).isEqualTo("text");
+    }
+  }
+
+  @Nested
+  class WithSyncClose extends Scene {
+    WithSyncClose() {
+      super(FrangipaniWorld.SETTINGS, usual -> closing(usual, true));
+    }
+
+    @Test
+    void aFileIsDurableWhenItsCloseReturns() {
+      append("w1", "/first", "text");
+      append("w1", "/f", "text");
+      sim.node("w1").crash();
+
+      assertThat(read("w2", "/f")).isEqualTo("text");
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package dev.troupe.frangipani.rescue;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A change of one file that does not reach the shared disk.
+ *
+ * @param names the file's path, as far as the workstation knows it
+ * @param what in words, such as "its deletion"
+ * @param copy present if the file's bytes have changed
+ */
+@InternalApi
+public record LostChange(List<String> names, String what, Optional<Copy> copy) {
+  /**
+   * The file as the workstation had it.
+   *
+   * @param pages by their offsets; all changed bytes are among them
+   * @param isWhole false if unchanged bytes are missing, which the workstation had not cached
+   */
+  public record Copy(long size, Instant modified, SortedMap<Long, byte[]> pages, boolean isWhole) {}
+
+  public String path() {
+    return "/" + String.join("/", names);
+  }
+}

@@ -1,0 +1,22 @@
+package dev.troupe.frangipani.rescue;
+
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Takes the changes that a workstation cannot keep. The workstation's actor calls it. */
+@InternalApi
+public interface Rescue {
+  /** Saves nothing. */
+  Rescue NONE = new Rescue() {};
+
+  /** The workstation goes on after a lost lease, with the changes of so many files. No waiting. */
+  default void onReclaimed(int kept, List<LostChange> lost) {}
+
+  /** The workstation has ended. This returns when all is saved, since the JVM may end next. */
+  default void onStop(List<LostChange> unwritten) {}
+
+  /** Tells an operator of saved changes; empty if there are none. No waiting. */
+  default String notice() {
+    return "";
+  }
+}

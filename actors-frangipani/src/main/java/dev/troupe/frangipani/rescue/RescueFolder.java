@@ -1,0 +1,209 @@
+package dev.troupe.frangipani.rescue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URLEncoder;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Saves each loss in a new local folder that only this account may read: the files under {@code
+ * files/}, and a line for each path in {@code paths.txt}. The notice lasts until the folder is
+ * deleted.
+ */
+@InternalApi
+public final class RescueFolder implements Rescue {
+  private static final Path LASTING_TEMP = Path.of("/var/tmp");
+  private static final int MOST_NOTICES = 4;
+
+  private record Loss(String cause, List<LostChange> changes) {}
+
+  /** The folder is null if none could be made. */
+  private record Notice(Path folder, String text) {}
+
+  private final String parent;
+  private final Executor blocking;
+  private final Consumer<String> log;
+  private final Queue<Loss> unsaved = new ConcurrentLinkedQueue<>();
+  private final Queue<Notice> notices = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean looking = new AtomicBoolean();
+
+  /** With an empty {@code parent} it uses {@code /var/tmp}, or else the temporary folder. */
+  public RescueFolder(ActorSystem<?> system, String parent, Consumer<String> log) {
+    this(
+        work -> system.dispatchers().lookup(DispatcherSelector.blocking()).execute(work),
+        parent,
+        log);
+  }
+
+  RescueFolder(Executor blocking, String parent, Consumer<String> log) {
+    this.parent = parent;
+    this.blocking = blocking;
+    this.log = log;
+  }
+
+  @Override
+  public void onReclaimed(int kept, List<LostChange> lost) {
+    log.accept(
+        "the workstation had lost its lease, and goes on; changed paths kept: %s, lost: %s"
+            .formatted(kept, lost.size()));
+    if (!lost.isEmpty()) {
+      unsaved.add(new Loss("another workstation has changed it or a related path", lost));
+      blocking.execute(this::saveAll);
+    }
+  }
+
+  @Override
+  public void onStop(List<LostChange> unwritten) {
+    if (!unwritten.isEmpty()) {
+      unsaved.add(new Loss("the workstation has ended before Petal confirmed it", unwritten));
+    }
+    saveAll();
+  }
+
+  @Override
+  public String notice() {
+    if (notices.isEmpty()) {
+      return "";
+    } else if (looking.compareAndSet(false, true)) {
+      blocking.execute(
+          () -> {
+            notices.removeIf(it -> it.folder() != null && Files.notExists(it.folder()));
+            looking.set(false);
+          });
+    }
+    return notices.stream().map(Notice::text).collect(Collectors.joining("; "));
+  }
+
+  private synchronized void saveAll() {
+    for (Loss loss = unsaved.poll(); loss != null; loss = unsaved.poll()) {
+      notices.add(save(loss));
+      if (notices.size() > MOST_NOTICES) {
+        notices.poll();
+      }
+    }
+  }
+
+  private Notice save(Loss loss) {
+    List<String> lines = new ArrayList<>();
+    Path folder = null;
+    String where;
+    try {
+      folder = newFolder();
+      for (LostChange change : loss.changes()) {
+        lines.add(line(loss, change) + saveCopy(folder, change, lines.size()));
+        log.accept(lines.get(lines.size() - 1));
+      }
+      Files.write(folder.resolve("paths.txt"), (String.join("\n", lines) + "\n").getBytes(UTF_8));
+      where = "see " + folder;
+    } catch (IOException | InvalidPathException e) {
+      loss.changes().stream().skip(lines.size()).forEach(rest -> log.accept(line(loss, rest)));
+      where = "saving them has failed (" + e + "), so see the workstation's log";
+    }
+    String text = "%s changed paths on %s: %s".formatted(loss.changes().size(), host(), where);
+    log.accept("lost " + text);
+    return new Notice(folder, text);
+  }
+
+  private static String line(Loss loss, LostChange change) {
+    return "%s: lost %s, as %s".formatted(change.path(), change.what(), loss.cause());
+  }
+
+  private Path newFolder() throws IOException {
+    Path temp =
+        Files.isWritable(LASTING_TEMP)
+            ? LASTING_TEMP
+            : Path.of(System.getProperty("java.io.tmpdir"));
+    return Files.createTempDirectory(
+        parent.isEmpty() ? temp : Files.createDirectories(Path.of(parent).toAbsolutePath()),
+        "troupe-rescue-" + LocalDate.now(ZoneId.systemDefault()) + "-");
+  }
+
+  /** Returns the end of the path's line. */
+  private static String saveCopy(Path folder, LostChange change, int number) {
+    if (change.copy().isEmpty()) {
+      return "";
+    }
+    LostChange.Copy copy = change.copy().get();
+    Path file = placeFor(folder, change.names(), number);
+    try {
+      write(file, copy);
+      return "; saved as " + file + (copy.isWhole() ? "" : ", with zeros for unchanged parts");
+    } catch (IOException e) {
+      return "; saving it has failed: " + e;
+    }
+  }
+
+  /** Under its own path, unless another copy is in the way or the local disk refuses that. */
+  private static Path placeFor(Path folder, List<String> names, int number) {
+    Path files = folder.resolve("files");
+    Path file = files;
+    try {
+      for (String name : names) {
+        file = child(file, name);
+      }
+      if (file.normalize().startsWith(files)
+          && Files.notExists(
+              Files.createDirectories(file.getParent()).resolve(file.getFileName()))) {
+        return file;
+      }
+    } catch (IOException refused) {
+      return folder.resolve("file-" + number);
+    }
+    return folder.resolve("file-" + number);
+  }
+
+  private static Path child(Path folder, String name) {
+    try {
+      return folder.resolve(name);
+    } catch (InvalidPathException notInThisLocale) {
+      return folder.resolve(URLEncoder.encode(name, UTF_8));
+    }
+  }
+
+  private static void write(Path file, LostChange.Copy copy) throws IOException {
+    try (FileChannel out = FileChannel.open(file, CREATE_NEW, WRITE)) {
+      for (Map.Entry<Long, byte[]> page : copy.pages().entrySet()) {
+        for (ByteBuffer bytes = ByteBuffer.wrap(page.getValue()); bytes.hasRemaining(); ) {
+          out.write(bytes, page.getKey() + bytes.position());
+        }
+      }
+      if (out.size() < copy.size()) {
+        out.write(ByteBuffer.allocate(1), copy.size() - 1);
+      }
+      out.force(true);
+    }
+    Files.setLastModifiedTime(file, FileTime.from(copy.modified()));
+  }
+
+  private static String host() {
+    try {
+      return InetAddress.getLocalHost().getHostName();
+    } catch (UnknownHostException e) {
+      return "a host without an address";
+    }
+  }
+}

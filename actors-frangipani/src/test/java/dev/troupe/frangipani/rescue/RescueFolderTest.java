@@ -1,0 +1,70 @@
+package dev.troupe.frangipani.rescue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RescueFolderTest {
+  @TempDir Path parent;
+  private final List<String> log = new ArrayList<>();
+
+  private static LostChange file(long offset, String text, long size, String... names) {
+    var pages = new TreeMap<>(Map.of(offset, text.getBytes(UTF_8)));
+    return new LostChange(
+        List.of(names),
+        "its new bytes",
+        Optional.of(new LostChange.Copy(size, Instant.EPOCH, pages, offset == 0)));
+  }
+
+  @Test
+  void eachPathIsLoggedAndSavedAndTheNoticeEndsWithTheFolder() throws IOException {
+    Rescue rescue = new RescueFolder(Runnable::run, parent.toString(), log::add);
+    rescue.onReclaimed(
+        0,
+        List.of(
+            file(0, "whole", 5, "d", "f"),
+            file(0, "same name", 9, "d", "f"),
+            file(2, "part", 7, "part"),
+            file(0, "up", 2, "..", "..", "up"),
+            new LostChange(List.of("gone"), "its deletion", Optional.empty())));
+
+    Path saved;
+    try (Stream<Path> folders = Files.list(parent)) {
+      saved = folders.findAny().orElseThrow();
+    }
+    assertThat(saved.resolve("files/d/f")).hasContent("whole");
+    assertThat(saved.resolve("file-1")).hasContent("same name");
+    assertThat(saved.resolve("files/part")).hasContent("\0\0part\0");
+    assertThat(saved.resolve("file-3")).hasContent("up");
+    assertThat(log)
+        .containsAll(Files.readAllLines(saved.resolve("paths.txt")))
+        .anyMatch(line -> line.startsWith("/gone: lost its deletion"))
+        .anyMatch(line -> line.startsWith("/part:") && line.contains("with zeros"));
+    assertThat(rescue.notice()).startsWith("5 changed paths").endsWith(saved.toString());
+
+    Files.move(saved, parent.resolve("dealt with"));
+    assertThat(rescue.notice()).isEmpty();
+  }
+
+  @Test
+  void withoutAFolderTheLogStillNamesEachPath() throws IOException {
+    Path noFolder = Files.createFile(parent.resolve("file"));
+    Rescue rescue = new RescueFolder(Runnable::run, noFolder.toString(), log::add);
+    rescue.onStop(List.of(file(0, "text", 4, "f")));
+
+    assertThat(log).anyMatch(line -> line.startsWith("/f: lost"));
+    assertThat(rescue.notice()).contains("saving them has failed");
+  }
+}
