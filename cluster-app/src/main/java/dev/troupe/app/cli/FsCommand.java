@@ -3,6 +3,7 @@ package dev.troupe.app.cli;
 import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.frangipani.FsConnection;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
@@ -91,6 +92,12 @@ final class FsCommand extends FileCommand.Group {
   FsConnection connection() {
     Duration limit = limit();
     return new FsConnection(cluster.require(), Optional.ofNullable(reading.snapshot), limit);
+  }
+
+  FsConnection connectionOfMount(Map<String, Object> keys) {
+    Duration limit = limit();
+    return FsConnection.ofMount(
+        cluster.require(), Optional.ofNullable(reading.snapshot), limit, keys);
   }
 
   Duration limit() {

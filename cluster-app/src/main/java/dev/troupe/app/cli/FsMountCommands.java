@@ -12,7 +12,9 @@ import dev.troupe.frangipani.mount.MountPoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -75,6 +77,17 @@ final class FsMountCommands {
     private boolean readOnly;
 
     @Option(
+        names = "--sync-close",
+        description = "Make close wait until the file is durable, as on NFS.")
+    private boolean syncClose;
+
+    @Option(
+        names = "--rescue-folder",
+        paramLabel = "DIR",
+        description = "Where changes are saved that cannot reach the cluster (default: /var/tmp).")
+    private Path rescueFolder;
+
+    @Option(
         names = "--allow-other",
         description = "Admit other accounts, as a mount of root always does.")
     private boolean allowOther;
@@ -86,6 +99,7 @@ final class FsMountCommands {
     @Override
     void work(MountPoint point) throws IOException, InterruptedException {
       point.prepare();
+      Map<String, Object> keys = workstationKeys(point);
       if (detach && !MountProcess.isDetached()) {
         Path log = Files.createTempFile("troupe-mount-", ".log");
         List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
@@ -95,11 +109,22 @@ final class FsMountCommands {
       } else {
         result.put("pid", ProcessHandle.current().pid());
         MountProcess.serve(
-            fs.connection(),
+            fs.connectionOfMount(keys),
             point,
             new FuseMount.Options(readOnly, allowOther),
             () -> say("mounted " + point.folder()));
       }
+    }
+
+    private Map<String, Object> workstationKeys(MountPoint point) throws IOException {
+      Map<String, Object> keys = new HashMap<>();
+      if (syncClose) {
+        keys.put("sync-close", true);
+      }
+      if (rescueFolder != null) {
+        keys.put("rescue-folder", point.prepareOutside(rescueFolder).toString());
+      }
+      return keys;
     }
   }
 
@@ -117,7 +142,7 @@ final class FsMountCommands {
       say(
           "unmounted "
               + point.folder()
-              + (written ? "" : "; its process was dead, so unsynced changes are lost"));
+              + (written ? "" : "; its process was dead, so its last changes may be lost"));
     }
   }
 }

@@ -95,6 +95,10 @@ final class FrangipaniPart implements NodeService.Running {
         .put(HostKeyRoutes.OFFERED, true);
     if (manager.equals(Optional.of(node.settings().name()))) {
       status.details().set("locks", Json.MAPPER.valueToTree(frangipani.locks()));
+      List<String> lost = frangipani.locks().lostChanges();
+      if (!lost.isEmpty()) {
+        status.details().put("lost", String.join("; ", lost));
+      }
     }
     return CompletableFuture.completedFuture(status);
   }

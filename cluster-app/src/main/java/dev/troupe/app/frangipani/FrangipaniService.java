@@ -2,6 +2,7 @@ package dev.troupe.app.frangipani;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.Handover;
@@ -71,10 +72,20 @@ public final class FrangipaniService implements DeclaredService {
   }
 
   static FrangipaniNode embed(NodeContext node, boolean server, Consumer<PetalStatus> watcher) {
-    FrangipaniSettings settings = settings(node.system().settings().config());
+    FrangipaniSettings settings = settings(withRescueFolder(node));
     return FrangipaniNode.start(
         node.system(),
         new FrangipaniNode.Setup(settings, server, run -> Servers.during(run, node), watcher));
+  }
+
+  /** A service's {@code /var/tmp} may be private, and end with it. */
+  private static Config withRescueFolder(NodeContext node) {
+    Config config = node.system().settings().config();
+    String key = ANY_WORKSTATION + ".rescue-folder";
+    String own = node.settings().data().resolve(NAME + "-rescue").toString();
+    return config.getString(key).isEmpty()
+        ? config.withValue(key, ConfigValueFactory.fromAnyRef(own))
+        : config;
   }
 
   /** Those of any workstation, with the node's smaller bounds. */

@@ -1,5 +1,6 @@
 package dev.troupe.app.frangipani;
 
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.OwnThread;
@@ -8,14 +9,20 @@ import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.PetalServer;
+import dev.troupe.frangipani.rescue.Rescue;
+import dev.troupe.frangipani.rescue.RescueFolder;
 import dev.troupe.net.NodeWorld;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The workstation of one command. It unmounts at Ctrl-C too, so nobody waits for its lease to end.
@@ -36,22 +43,46 @@ public final class FsConnection implements AutoCloseable {
    * @throws CommandFailure if no node answers, or none plays Frangipani
    */
   public FsConnection(KnownCluster cluster, Optional<String> snapshot, Duration limit) {
+    // A command that fails says so, and its input is still there.
+    this(cluster, snapshot, limit, Map.of(), (system, folder) -> Rescue.NONE);
+  }
+
+  /** For a mounted folder, with further keys of {@code troupe.frangipani.workstation}. */
+  @InternalApi
+  public static FsConnection ofMount(
+      KnownCluster cluster, Optional<String> snapshot, Duration limit, Map<String, Object> keys) {
+    return new FsConnection(
+        cluster,
+        snapshot,
+        limit,
+        keys,
+        (system, folder) -> new RescueFolder(system, folder, MountProcess::log));
+  }
+
+  private FsConnection(
+      KnownCluster cluster,
+      Optional<String> snapshot,
+      Duration limit,
+      Map<String, Object> keys,
+      BiFunction<ActorSystem<?>, String, Rescue> rescues) {
     lane = CommandLane.open(cluster, FrangipaniService.NAME, PetalServer.NAME);
     ActorSystem<?> system = lane.system();
     FrangipaniSettings settings =
         FrangipaniSettings.of(
-            system
-                .settings()
-                .config()
+            ConfigFactory.parseMap(keys)
+                .atPath("troupe.frangipani.workstation")
+                .withFallback(system.settings().config())
                 .withValue(
                     "troupe.frangipani.workstation.time-limit",
                     ConfigValueFactory.fromAnyRef(limit)));
     NodeWorld world = NodeWorld.real(lane.network(), lane::nodes);
+    Rescue rescue = rescues.apply(system, settings.workstation().rescueFolder());
     files =
         FrangipaniFileSystem.over(
             snapshot
                 .map(name -> FrangipaniClient.mountSnapshot(system, settings, world, name))
-                .orElseGet(() -> FrangipaniClient.mount(system, settings, world)));
+                .orElseGet(
+                    () -> FrangipaniClient.mount(system, settings, world, Hints.NONE, rescue)));
     Runtime.getRuntime().addShutdownHook(atCtrlC);
   }
 

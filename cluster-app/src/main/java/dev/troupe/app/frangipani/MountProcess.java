@@ -114,7 +114,7 @@ public final class MountProcess {
     }
   }
 
-  private static void log(String line) {
+  static void log(String line) {
     System.err.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line);
   }
 }

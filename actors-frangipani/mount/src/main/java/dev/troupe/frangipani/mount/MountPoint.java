@@ -115,6 +115,22 @@ public final class MountPoint {
     }
   }
 
+  /** Makes a folder for the mount's own process, which must never touch the mount. */
+  public Path prepareOutside(Path wanted) throws IOException {
+    Path existing = wanted.toAbsolutePath();
+    while (!Files.exists(existing)) {
+      existing = existing.getParent();
+    }
+    if (existing.toRealPath().startsWith(folder)) {
+      throw new IOException(wanted + " is inside the mount: choose a local folder");
+    }
+    Path made = Files.createDirectories(wanted).toRealPath();
+    if (!Files.isWritable(made)) {
+      throw new IOException("this account may not write in " + made);
+    }
+    return made;
+  }
+
   /**
    * Has all changes written, unmounts, and waits for the end of the mount's process. False if that
    * was dead already.
