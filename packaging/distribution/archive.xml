@@ -15,6 +15,21 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>${project.basedir}/mount/mount.fuse.troupe</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/mount/umount.fuse.troupe</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/debian/troupe-mount@.service</source>
+      <outputDirectory>conf</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.build.directory}/troupe.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>

@@ -156,6 +156,21 @@
                 </data>
                 <data>
                   <type>file</type>
+                  <src>${project.basedir}/debian/troupe-mount@.service</src>
+                  <dst>/lib/systemd/system/troupe-mount@.service</dst>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/sbin/mount.fuse.troupe</linkName>
+                  <linkTarget>/usr/share/troupe/bin/mount.fuse.troupe</linkTarget>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/sbin/umount.fuse.troupe</linkName>
+                  <linkTarget>/usr/share/troupe/bin/umount.fuse.troupe</linkTarget>
+                </data>
+                <data>
+                  <type>file</type>
                   <src>${project.basedir}/../../LICENSE</src>
                   <dst>/usr/share/doc/troupe/copyright</dst>
                 </data>
