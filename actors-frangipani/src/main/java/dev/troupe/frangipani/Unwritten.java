@@ -33,7 +33,7 @@ final class Unwritten {
     for (Transaction.Need premise : premises) {
       if (mount.cache.peek(premise.lock()) instanceof Inode inode) {
         pending.add(inode.block, new Change(inode, null, Changes.UNCUT));
-        pending.join(inode.block, group);
+        pending.join(premise.lock(), group);
       }
     }
   }
