@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 /** Who may send statements. It judges by a request's headers, before the body is read. */
 final class Access {
 
-  /** What a page may post anywhere, without the browser asking the server first. */
+  /** A form's types. Not text/plain, which fetch gives any string; a page's POST has an Origin. */
   private static final Pattern FORM =
-      Pattern.compile("(?i)(text/plain|multipart/|application/x-www-form-urlencoded).*");
+      Pattern.compile("(?i)(multipart/|application/x-www-form-urlencoded).*");
 
   private Access() {}
 

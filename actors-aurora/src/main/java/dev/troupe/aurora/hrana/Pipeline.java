@@ -157,13 +157,18 @@ final class Pipeline {
     return repeat(
         () ->
             statements.hasStatement()
-                ? session.execute(statements.takeStatement(), List.of())
+                ? session.execute(admitted(statements.takeStatement()), List.of())
                 : null);
+  }
+
+  private String admitted(String sql) {
+    stream.admit(sql);
+    return sql;
   }
 
   private CompletionStage<SqlResult> execute(JsonNode statement) {
     checkOpen();
-    String sql = sql(statement);
+    String sql = admitted(sql(statement));
     List<Object> byPosition = new ArrayList<>();
     Json.optionalArray(statement, "args").forEach(it -> byPosition.add(Json.value(it)));
     Map<String, Object> byName = new HashMap<>();

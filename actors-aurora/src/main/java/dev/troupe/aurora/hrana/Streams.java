@@ -5,13 +5,13 @@ import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE
 
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.net.port.BufferBudget;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,15 +21,23 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 
 /**
  * The sessions of a port. A stream outlives its HTTP request: it rests under a baton, which cannot
  * be guessed and serves once, so that only one request at a time has it.
+ *
+ * <p>libSQL's native client never asks for a new stream. So one without a transaction rests for any
+ * time, and if it had neither settings nor texts, its baton opens a new one after it is gone.
  */
 final class Streams {
   private static final int ENTRY_BYTES = 128;
 
-  private final Set<Stream> open = ConcurrentHashMap.newKeySet();
+  private static final String RESUMABLE = ".resumable";
+  private static final Pattern COUNTER =
+      Pattern.compile("(?i)\\b(last_insert_rowid|(total_)?changes)\\s*\\(");
+
+  private final Map<String, Stream> open = new ConcurrentHashMap<>();
   private final Map<String, Stream> resting = new ConcurrentHashMap<>();
   private final AtomicLong rests = new AtomicLong();
   private final Aurora aurora;
@@ -47,22 +55,39 @@ final class Streams {
   /** A new one if the baton is null. */
   Stream take(String baton, boolean replica) {
     if (baton == null) {
-      if (!room.tryAcquire() && !(closeOldestIdle() && room.tryAcquire())) {
-        throw new Refusal(
-            SERVICE_UNAVAILABLE,
-            "TOO_MANY_STREAMS",
-            "too many open streams: see " + PortSettings.SECTION + ".max-connections");
-      }
-      Stream stream = new Stream(replica ? aurora.replicaSession() : aurora.session());
-      open.add(stream);
-      return stream;
+      return open(UUID.randomUUID().toString(), replica);
     }
     Stream stream = resting.remove(baton);
-    if (stream == null) {
-      throw new Refusal(
-          BAD_REQUEST, "STREAM_EXPIRED", "the stream has expired, or its baton was used before");
+    if (stream != null) {
+      stream.expiry.cancel(false);
+      return stream;
+    } else if (!baton.endsWith(RESUMABLE) || baton.length() > ENTRY_BYTES) {
+      throw expired();
     }
-    stream.expiry.cancel(false);
+    stream = open(baton.substring(0, baton.indexOf('.')), replica);
+    stream.lacksCounters = true;
+    return stream;
+  }
+
+  private static Refusal expired() {
+    return new Refusal(
+        BAD_REQUEST, "STREAM_EXPIRED", "the stream has expired, or its baton was used before");
+  }
+
+  private Stream open(String id, boolean replica) {
+    if (open.containsKey(id)) {
+      throw expired();
+    } else if (!room.tryAcquire() && !(closeOldestIdle() && room.tryAcquire())) {
+      throw new Refusal(
+          SERVICE_UNAVAILABLE,
+          "TOO_MANY_STREAMS",
+          "too many open streams: see " + PortSettings.SECTION + ".max-connections");
+    }
+    Stream stream = new Stream(id, replica ? aurora.replicaSession() : aurora.session());
+    if (open.putIfAbsent(id, stream) != null) {
+      stream.close();
+      throw expired();
+    }
     return stream;
   }
 
@@ -80,7 +105,7 @@ final class Streams {
   }
 
   void close() {
-    open.forEach(Stream::close);
+    open.values().forEach(Stream::close);
   }
 
   /** A session, and the texts that its client has stored. */
@@ -89,21 +114,40 @@ final class Streams {
     private final Map<Integer, String> texts = new HashMap<>();
     private final BufferBudget.Share share = budget.open("a stream of Hrana", this::close);
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final String id;
     private long textBytes;
+    private boolean hasSettings;
+    private boolean lacksCounters;
     private volatile String baton = "";
     private volatile long restNumber;
     private volatile Future<?> expiry = CompletableFuture.completedFuture(null);
 
-    private Stream(SqlSession session) {
+    private Stream(String id, SqlSession session) {
+      this.id = id;
       this.session = session;
     }
 
-    /** Waits for the next request, but not for ever. Returns the baton, or null if it is closed. */
+    /** Notes what a statement leaves in the session, and refuses one that needs what is lost. */
+    void admit(String sql) {
+      if (lacksCounters && COUNTER.matcher(sql).find()) {
+        throw new Refusal(
+            BAD_REQUEST,
+            "STREAM_EXPIRED",
+            "the stream was opened anew, and its last write's counters are lost");
+      }
+      Tokens first = new Tokens(sql);
+      lacksCounters &= !first.takeAny("INSERT", "REPLACE");
+      hasSettings |= first.is("PRAGMA") && sql.matches("(?s).*(=|(?i:foreign_keys)).*");
+    }
+
+    /** Waits for the next request. Returns the baton, or null if it is closed. */
     String rest(ScheduledExecutorService timers) {
       if (isClosed()) {
         return null;
       }
-      String given = UUID.randomUUID().toString();
+      boolean idle = session.transaction() == SqlSession.Transaction.NONE;
+      String given =
+          id + "." + UUID.randomUUID() + (idle && !hasSettings && texts.isEmpty() ? RESUMABLE : "");
       baton = given;
       restNumber = rests.incrementAndGet();
       Runnable expire =
@@ -112,7 +156,10 @@ final class Streams {
               close();
             }
           };
-      expiry = timers.schedule(expire, settings.clientTimeout().toMillis(), TimeUnit.MILLISECONDS);
+      if (!idle) {
+        expiry =
+            timers.schedule(expire, settings.clientTimeout().toMillis(), TimeUnit.MILLISECONDS);
+      }
       resting.put(given, this);
       return given;
     }
@@ -148,7 +195,7 @@ final class Streams {
       if (!closed.getAndSet(true)) {
         resting.remove(baton);
         expiry.cancel(false);
-        open.remove(this);
+        open.remove(id, this);
         share.close();
         room.release();
         session.close();

@@ -3,6 +3,7 @@ package dev.troupe.aurora.hrana;
 import static dev.troupe.aurora.port.Ports.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.aurora.port.EchoAurora;
@@ -203,7 +204,9 @@ class HranaPortTest {
         new Streams(aurora, Ports.settings(""), new BufferBudget(PortSettings.SECTION, 1 << 20));
     EmbeddedChannel clock = new EmbeddedChannel();
     clock.freezeTime();
-    String baton = streams.take(null, false).rest(clock.eventLoop());
+    Streams.Stream inTransaction = streams.take(null, false);
+    inTransaction.session.execute("BEGIN");
+    String baton = inTransaction.rest(clock.eventLoop());
     clock.advanceTimeBy(59, TimeUnit.SECONDS);
     clock.runPendingTasks();
     assertThat(streams.take(baton, false).rest(clock.eventLoop())).isNotIn(baton, null);
@@ -212,6 +215,30 @@ class HranaPortTest {
       clock.runPendingTasks();
       assertThat(aurora.open).hasValue(open);
     }
+  }
+
+  @Test
+  void aStreamWithoutATransactionOutlivesAnyRestAndItsNode() {
+    BufferBudget budget = new BufferBudget(PortSettings.SECTION, 1 << 20);
+    Streams streams = new Streams(aurora, Ports.settings(""), budget);
+    EmbeddedChannel clock = new EmbeddedChannel();
+    clock.freezeTime();
+    Streams.Stream stream = streams.take(null, false);
+    String first = stream.rest(clock.eventLoop());
+    clock.advanceTimeBy(1, TimeUnit.DAYS);
+    clock.runPendingTasks();
+    assertThat(streams.take(first, false)).isSameAs(stream);
+    String second = stream.rest(clock.eventLoop());
+    assertThatThrownBy(() -> streams.take(first, false)).hasMessageContaining("used before");
+
+    Streams restarted = new Streams(aurora, Ports.settings(""), budget);
+    Streams.Stream resumed = restarted.take(second, false);
+    assertThatThrownBy(() -> resumed.admit("SELECT last_insert_rowid()"))
+        .hasMessageContaining("lost");
+    resumed.admit("PRAGMA foreign_keys = ON");
+    String withSetting = resumed.rest(clock.eventLoop());
+    restarted.close();
+    assertThatThrownBy(() -> restarted.take(withSetting, false)).hasMessageContaining("expired");
   }
 
   @Test
@@ -224,10 +251,12 @@ class HranaPortTest {
               LOCAL + "Origin: null\r\n",
               LOCAL + "Sec-Fetch-Site: cross-site\r\n",
               "Host: localhost.example.com:1\r\nContent-Type: application/json\r\n",
-              "Host: localhost\r\nContent-Type: text/plain;charset=UTF-8\r\n")) {
+              "Host: localhost\r\nContent-Type: application/x-www-form-urlencoded\r\n")) {
         assertThat(post(port, "/v2/pipeline", headers, body).status()).as(headers).isIn(403, 415);
       }
       assertThat(aurora.calls).isEmpty();
+      String fetch = "Host: localhost\r\nContent-Type: text/plain;charset=UTF-8\r\n";
+      assertThat(post(port, "/v2/pipeline", fetch, body).status()).isEqualTo(200);
     }
   }
 
