@@ -34,7 +34,7 @@ function pg() {
 }
 
 function postgres() {
-  const sql = (library.default ?? library)(url);
+  const sql = (library.default ?? library)(url, { max: 1, onnotice: () => {} });
   return {
     end: () => sql.end(),
     async run(text, values) {

@@ -1,5 +1,6 @@
 """Runs DifferentialTest's steps. Arguments: driver, URL, file of steps. Prints a line for each."""
 import asyncio
+import contextlib
 import datetime
 import decimal
 import importlib
@@ -44,8 +45,13 @@ def refuse(error):
     print(json.dumps({"state": state or "client", "message": str(error)}))
 
 
+def has_transactions(steps):
+    return any(sql == "BEGIN" for sql, _ in steps)
+
+
 def with_psycopg(module, url, steps):
     connection = module.connect(url)
+    connection.autocommit = has_transactions(steps)
     for sql, arguments in steps:
         cursor = connection.cursor()
         try:
@@ -53,17 +59,19 @@ def with_psycopg(module, url, steps):
             cursor.execute(re.sub(r"\$(\d+)", r"%(\1)s", sql.replace("%", "%%")), named)
             types = [column.type_code for column in cursor.description or []]
             answer(cursor.fetchall() if types else [], max(cursor.rowcount, 0), types)
-            connection.commit()
+            if not connection.autocommit:
+                connection.commit()
         except module.Error as error:
             refuse(error)
-            connection.rollback()
+            if not connection.autocommit:
+                connection.rollback()
     connection.close()
 
 
 async def with_asyncpg(module, url, steps):
-    async with module.create_pool(url) as pool:
+    async with module.create_pool(url) as pool, pool.acquire() as own:
         for sql, arguments in steps:
-            async with pool.acquire() as connection:
+            async with contextlib.nullcontext(own) if has_transactions(steps) else pool.acquire() as connection:
                 try:
                     statement = await connection.prepare(sql)
                     rows = await statement.fetch(*arguments)

@@ -68,7 +68,7 @@ final class Casts {
       case "JSON", "JSONB", "TIMETZ", "TIME WITH TIME ZONE" -> SqlType.TEXT;
       default -> {
         SqlType type = SqlType.declared(name);
-        if (type == SqlType.ANY || type == SqlType.INTEGER) { // such as INTERVAL and POINT
+        if (type == SqlType.ANY || type == SqlType.INTEGER) {
           throw new PgError("0A000", "SQLite has no type for ::" + name);
         }
         yield type;
@@ -115,7 +115,7 @@ final class Casts {
     };
   }
 
-  private static String literal(Object value) {
+  static String literal(Object value) {
     if (value instanceof byte[] bytes) {
       return "x'" + HexFormat.of().formatHex(bytes) + "'";
     }

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 enum ColumnType {
   INT8(Parameters.INT8, 8),
   FLOAT8(Parameters.FLOAT8, 8),
+  NUMERIC(Parameters.NUMERIC, -1),
   BYTEA(Parameters.BYTEA, -1),
   TEXT(Parameters.TEXT, -1),
   BOOL(Parameters.BOOL, 1),
@@ -67,6 +68,7 @@ enum ColumnType {
       case FLOAT8 ->
           value instanceof Double
               || (value instanceof Long n && n >= -EXACT_AS_DOUBLE && n <= EXACT_AS_DOUBLE);
+      case NUMERIC -> value instanceof Number n && Double.isFinite(n.doubleValue());
       case INT4 -> value instanceof Long n && n == n.intValue();
       case BYTEA -> !(value instanceof Number);
       case BOOL -> value instanceof Long n ? n == 0 || n == 1 : isTruthAsText(value);
@@ -79,7 +81,7 @@ enum ColumnType {
 
   /** Earlier releases stored this for a driver that names no types. */
   private static boolean isTruthAsText(Object value) {
-    return value.equals("true") || value.equals("false");
+    return value instanceof String text && text.matches("t|f|true|false");
   }
 
   /** In binary form only a value that it holds; as text any. */
@@ -93,6 +95,7 @@ enum ColumnType {
       case INT4 -> out.writeInt(((Long) value).intValue());
       case INT8 -> out.writeLong((Long) value);
       case FLOAT8 -> out.writeDouble(((Number) value).doubleValue());
+      case NUMERIC -> Parameters.writeNumeric(out, new BigDecimal(text(value)));
       case BYTEA -> out.writeBytes(bytes(value));
       case UUID -> out.writeBytes(HexFormat.of().parseHex(value.toString().replace("-", "")));
       case DATE -> out.writeInt(temporal(value, Temporals::binary).intValue());
@@ -103,6 +106,7 @@ enum ColumnType {
   private String ownText(Object value) {
     return switch (this) {
       case BOOL -> isTrue(value) ? "t" : "f";
+      case NUMERIC -> new BigDecimal(text(value)).toPlainString();
       case BYTEA -> text(bytes(value));
       case JSON ->
           FLOAT8.holds(value)
@@ -119,7 +123,7 @@ enum ColumnType {
   }
 
   private static boolean isTrue(Object value) {
-    return value.equals(1L) || value.equals("true");
+    return value.equals(1L) || value.equals("true") || value.equals("t");
   }
 
   private static byte[] bytes(Object value) {

@@ -154,7 +154,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private void failed(PgError error) {
     steps.clear();
     if (error.fatal || queries == null) {
-      replies.error(PgError.fatal(error.state, error.getMessage()), "");
+      replies.error(PgError.fatal(error.state, error.getMessage()));
       end();
     } else {
       steps.next(() -> queries.failed(error));

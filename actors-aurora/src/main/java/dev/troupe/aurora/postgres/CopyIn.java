@@ -102,7 +102,8 @@ final class CopyIn {
   /** Numbers are left to the column's affinity. */
   private static Object value(SqlType type, String text) {
     if (type.isTemporal()) {
-      return Temporals.forms(text, Parameters.UNSPECIFIED).get(0);
+      return Temporals.forms(Temporals.respelled(text, type).orElse(text), Parameters.UNSPECIFIED)
+          .get(0);
     }
     return type == SqlType.BOOLEAN || type == SqlType.BLOB ? Casts.value(text, type) : text;
   }

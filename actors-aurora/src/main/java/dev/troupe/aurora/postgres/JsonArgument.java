@@ -5,28 +5,28 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Function;
 
-/** Reads a parameter that was described as JSON, so that postgres.js tells 7 from "7". */
+/** Reads a parameter that was described as JSON, so that a client tells 7 from "7". */
 final class JsonArgument {
   private static final JsonFactory JSON = new JsonFactory();
 
   private JsonArgument() {}
 
   /** The value's forms for {@link Binding}. An object or an array stays JSON's text. */
-  static List<Object> forms(String json, Function<String, List<Object>> ofString) {
+  static List<Object> forms(String json) {
     try (JsonParser parser = JSON.createParser(json)) {
       JsonToken first = parser.nextToken();
       if (first == null
           || first == JsonToken.VALUE_NULL
           || json.startsWith("{\"type\":\"Buffer\",")) {
         throw new PgError(
-            "42P18", "a parameter without a type takes no bytes, NaN or Infinity; CAST it");
+            "42P18",
+            "a parameter without a type takes no bytes, NaN or Infinity; CAST it AS BLOB or AS REAL");
       }
       return switch (first) {
-        case VALUE_STRING -> ofString.apply(parser.getText());
+        case VALUE_STRING -> List.of(parser.getText());
         case VALUE_TRUE, VALUE_FALSE -> List.of(parser.getBooleanValue() ? 1L : 0L, json);
-        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> List.of(ParameterTypes.number(json));
+        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> List.of(Reading.number(json));
         default -> List.of(json);
       };
     } catch (IOException e) {

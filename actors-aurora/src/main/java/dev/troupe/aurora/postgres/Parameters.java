@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.types.SqlType;
+import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -29,6 +30,11 @@ final class Parameters {
   static final int TIMESTAMPTZ = 1184;
   static final int TIMETZ = 1266;
   static final int NUMERIC = 1700;
+  static final int VARCHAR = 1043;
+
+  /** Text that no type has read yet. Drivers write any value for it. */
+  static final int CSTRING = 2275;
+
   static final int UUID_TYPE = 2950;
 
   private static final int NAME = 19;
@@ -36,7 +42,7 @@ final class Parameters {
   private static final int OID = 26;
   private static final int FLOAT4 = 700;
   private static final int BPCHAR = 1042;
-  private static final int VARCHAR = 1043;
+
   private static final int INTERVAL = 1186;
   private static final int JSONB = 3802;
 
@@ -57,9 +63,13 @@ final class Parameters {
     try {
       return parse(type, text);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      String shown = text.length() > 40 ? text.substring(0, 40) + "..." : text;
-      throw new PgError("22P02", "invalid input for the type with OID " + type + ": " + shown);
+      throw new PgError(
+          "22P02", "invalid input for the type with OID " + type + ": " + shown(text));
     }
+  }
+
+  static String shown(String text) {
+    return text.length() > 40 ? text.substring(0, 40) + "..." : text;
   }
 
   private static Object parse(int type, String text) {
@@ -132,7 +142,7 @@ final class Parameters {
   private static Object ofBinary(int type, byte[] bytes) {
     return switch (type) {
       case UNSPECIFIED, BYTEA -> bytes;
-      case TEXT, VARCHAR, BPCHAR, NAME, JSON -> Message.text(bytes, 0, bytes.length);
+      case TEXT, VARCHAR, CSTRING, BPCHAR, NAME, JSON -> Message.text(bytes, 0, bytes.length);
       case BOOL -> sized(bytes, 1).get() == 0 ? 0L : 1L;
       case INT2 -> (long) sized(bytes, 2).getShort();
       case INT4 -> (long) sized(bytes, 4).getInt();
@@ -154,6 +164,20 @@ final class Parameters {
       case INTERVAL -> throw new PgError("0A000", "SQLite has no type for an INTERVAL");
       default -> throw PgError.unsupported("the binary form of the type with OID " + type);
     };
+  }
+
+  /** Writes the binary form that {@link #numeric} reads. */
+  static void writeNumeric(ByteBuf out, BigDecimal value) {
+    int scale = Math.max(0, value.scale());
+    int fraction = (scale + 3) / 4;
+    String digits = value.abs().movePointRight(4 * fraction).toBigInteger().toString();
+    int count = (digits.length() + 3) / 4;
+    String padded = "0".repeat(4 * count - digits.length()) + digits;
+    out.writeShort(count).writeShort(count - fraction - 1);
+    out.writeShort(value.signum() < 0 ? 0x4000 : 0).writeShort(scale);
+    for (int i = 0; i < count; i++) {
+      out.writeShort(Integer.parseInt(padded, 4 * i, 4 * i + 4, 10));
+    }
   }
 
   /** Count, weight, sign and scale, and then digits to the base of 10,000. */

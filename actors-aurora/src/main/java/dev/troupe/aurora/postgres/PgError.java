@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlException;
+import java.util.regex.Pattern;
 
 /**
  * What a client gets as an ErrorResponse, with its SQLSTATE (Appendix A of PostgreSQL's manual).
@@ -26,6 +27,16 @@ final class PgError extends RuntimeException {
     {"integer overflow", "22003"},
     {"malformed JSON", "22P02"},
   };
+
+  private static final String DIALECT =
+      "; the dialect here is SQLite's, without PostgreSQL's catalogue and functions, so send your own"
+          + " SQL (sqlite_schema lists the tables), or connect an ORM to the Hrana port with its libSQL"
+          + " driver";
+
+  /** Names with which tools ask about a server. */
+  private static final Pattern CATALOGUE =
+      Pattern.compile(
+          "(?i)\\b(pg_\\w|information_schema|current_(schema|user|role|catalog)|session_user)");
 
   final String state;
 
@@ -66,6 +77,13 @@ final class PgError extends RuntimeException {
   static PgError staleDescription(String why) {
     return new PgError(
         "0A000", "cached plan must not change result type: " + why, false, "RevalidateCachedQuery");
+  }
+
+  /** Adds what works instead, if the statement seems to be written for PostgreSQL itself. */
+  PgError withDialect(String sql) {
+    boolean foreign =
+        state.equals("42883") || (state.matches("42...|0A000") && CATALOGUE.matcher(sql).find());
+    return foreign ? new PgError(state, getMessage() + DIALECT, fatal, routine) : this;
   }
 
   static PgError of(SqlException failure) {

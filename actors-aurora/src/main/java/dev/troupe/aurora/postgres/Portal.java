@@ -4,6 +4,7 @@ import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlCursor;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.engine.Limits;
+import dev.troupe.aurora.postgres.TypeSettings.Style;
 import java.util.List;
 
 /** A statement with its arguments, and later with the rows that the client has yet to fetch. */
@@ -30,9 +31,9 @@ final class Portal {
   /** Null until it has run. */
   private String tag;
 
-  Portal(Statement statement, List<List<Object>> forms, Formats formats, int argumentBytes) {
+  Portal(Statement statement, List<Argument> given, Formats formats, int argumentBytes) {
     this.statement = statement;
-    Binding binding = new Binding(forms, statement.results.signature(), statement.parameters);
+    Binding binding = new Binding(given, statement.parameters);
     this.command = binding.rewrite(statement.command);
     this.arguments = binding.arguments();
     this.formats = formats;
@@ -66,7 +67,7 @@ final class Portal {
     columns = statement.columns;
     types = statement.types;
     // asyncpg would hide the message of the error on which drivers prepare again.
-    checkFit(result.rows(), !describing && statement.results.driver() != Driver.ASYNCPG);
+    checkFit(result.rows(), !describing && statement.results.settings().style() != Style.NUMERIC);
     if (types.length > 0) {
       formats.check(types.length);
     }
@@ -83,15 +84,16 @@ final class Portal {
     int column = numbersAsText();
     if (column >= 0
         && statement.learnt
-        && statement.results.of(columns.get(column), column, rows) != ColumnType.TEXT) {
+        && statement.results.of(columns.get(column), column, rows, false) != ColumnType.TEXT) {
       close();
       throw PgError.staleDescription(misfit(column));
     }
   }
 
-  /** The first column in which pgjdbc gets a number as text, or -1. */
+  /** The first column in which a program gets a number as text, or -1. */
   private int numbersAsText() {
-    for (int i = 0; statement.results.driver() == Driver.PGJDBC && i < types.length; i++) {
+    boolean printed = statement.results.settings().style() == Style.PRINTED;
+    for (int i = 0; !printed && i < types.length; i++) {
       if (types[i] == ColumnType.TEXT && ResultTypes.hasNumber(rows, i)) {
         return i;
       }
@@ -100,7 +102,7 @@ final class Portal {
   }
 
   private String misfit(int column) {
-    return "\"%s\" is %s, but a row has a value of another type; CAST it to one type"
+    return "\"%s\" is %s, but a row has a value of another type; CAST it AS TEXT or AS NUMERIC"
         .formatted(columns.get(column).name(), types[column]);
   }
 
@@ -170,7 +172,7 @@ final class Portal {
 
   private void checkFit(List<List<Object>> batch, boolean mayPrepareAgain) {
     for (int i = 0; i < types.length; i++) {
-      if (!statement.results.fit(types[i], columns.get(i), batch, i)) {
+      if (!statement.results.fit(types[i], columns.get(i), batch, i, statement.learnt)) {
         close();
         String why = misfit(i);
         throw mayPrepareAgain ? PgError.staleDescription(why) : new PgError("42804", why);

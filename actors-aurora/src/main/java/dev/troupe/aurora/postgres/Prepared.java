@@ -77,9 +77,9 @@ final class Prepared {
   }
 
   /** Gives a statement its columns before it has run. */
-  void foresee(Statement statement, Signature signature) {
+  void foresee(Statement statement, Signature signature, boolean unbound) {
     // Used once, so that a guess which proves wrong is not made again.
-    statement.foresee(signature, lastTypes.remove(statement.text.hashCode()));
+    statement.foresee(signature, lastTypes.remove(statement.text.hashCode()), unbound);
   }
 
   void closeStatement(String name) {

@@ -1,12 +1,18 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.types.Inference;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Makes a statement of a client's text, and asks the engine for its signature if it needs one. */
@@ -27,44 +33,62 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
     int[] all = Arrays.copyOf(types, Math.max(types.length, parameters(command)));
     Map<Integer, SqlType> casts =
         command instanceof Command.Sql && all.length > 0 ? Casts.ofParameters(text) : Map.of();
-    // psycopg 3 lists a type for each parameter, and 0 for a string. node's pg lists none.
-    boolean namesNumbers =
-        types.length == all.length && (name.isEmpty() || name.startsWith("_pg3_"));
-    Driver driver = variables.driver();
-    Consumer<Signature> finish =
-        signature ->
+    BiConsumer<Literals, Signature> finish =
+        (literals, signature) ->
             then.accept(
                 new Statement(
                     text,
                     command,
-                    new ParameterTypes(
-                        all,
-                        namesNumbers,
-                        casts,
-                        signature,
-                        driver,
-                        variables.postgresTypes(),
-                        variables::storedZone),
-                    new ResultTypes(signature, driver, variables.postgresTypes())));
-    if (command instanceof Command.Sql sql && needsSignature(sql, !name.isEmpty(), all)) {
-      transaction.admit(command);
-      steps.await(Signature.of(session, sql.statements().get(0)), finish);
-    } else {
-      finish.accept(Signature.UNKNOWN);
+                    new ParameterTypes(all, casts, literals, signature, variables::types),
+                    new ResultTypes(signature, variables.types())));
+    if (!(command instanceof Command.Sql sql)) {
+      finish.accept(Literals.NONE, Signature.UNKNOWN);
+      return;
     }
+    Runnable asItIs =
+        () -> {
+          if (needsSignature(sql, !name.isEmpty(), all)) {
+            transaction.admit(sql);
+            steps.await(
+                Signature.of(session, sql.statements().get(0)),
+                it -> finish.accept(Literals.NONE, it));
+          } else {
+            finish.accept(Literals.NONE, Signature.UNKNOWN);
+          }
+        };
+    Literals literals = WITH_ROWS.contains(sql.tag()) ? Literals.of(sql) : Literals.NONE;
+    if (literals.texts().isEmpty()) {
+      asItIs.run();
+    } else {
+      transaction.admit(sql);
+      steps.await(
+          signature(literals),
+          found -> found.ifPresentOrElse(it -> finish.accept(literals, it), asItIs));
+    }
+  }
+
+  /** Empty if it does not compile: SQLite also takes a quoted text for a name. */
+  private CompletionStage<Optional<Signature>> signature(Literals literals) {
+    return Signature.of(session, literals.sql())
+        .thenApply(Optional::of)
+        .exceptionally(Preparer::unlessMistaken);
+  }
+
+  private static Optional<Signature> unlessMistaken(Throwable failure) {
+    if (!(failure.getCause() instanceof SqlException e && e.reason() == SqlException.Reason.SQL)) {
+      throw new CompletionException(failure.getCause());
+    } else if (e.getMessage().contains("variable")) { // more of them than SQLite takes
+      throw Inference.tooComplex();
+    }
+    return Optional.empty();
   }
 
   /** It costs a call to the engine, which a statement that runs only once should not waste. */
   private boolean needsSignature(Command.Sql sql, boolean named, int[] types) {
     return Arrays.stream(types).anyMatch(ParameterTypes::needsSignature)
         || (WITH_ROWS.contains(sql.tag())
-            && variables.driver() != Driver.PSQL
-            && (named || mayReturnExpressions(sql)));
-  }
-
-  /** A name may stand for a view's EXISTS, whose type matters to node's pg. */
-  private boolean mayReturnExpressions(Command.Sql sql) {
-    return variables.driver() == Driver.NODE_PG ? !results(sql).atEnd() : returnsExpressions(sql);
+            && variables.types().style() != TypeSettings.Style.PRINTED
+            && (named || returnsExpressions(sql)));
   }
 
   /** The results of a list of names come with their declarations. */

@@ -17,10 +17,6 @@ import java.util.function.Consumer;
  * its Flush or Sync.
  */
 final class Queries {
-  private static final String DIALECT =
-      "The dialect is SQLite's, and PostgreSQL's catalogue serves only \\dt, \\d TABLE, getTables and getColumns."
-          + " SELECT name, sql FROM sqlite_schema lists the tables.";
-
   private final Prepared prepared = new Prepared();
   private final Steps steps;
   private final Replies replies;
@@ -34,7 +30,7 @@ final class Queries {
 
   private int scriptBytes;
   private StringBuilder trigger = new StringBuilder();
-  private boolean asksCatalogue;
+  private String current = "";
   private Portal toDescribe;
   private Portal toExecute;
   private int rowsWanted;
@@ -96,7 +92,7 @@ final class Queries {
   /** Tells the client, and ends what the error ends. */
   void failed(PgError error) {
     guard.beforeError();
-    replies.error(error, asksCatalogue ? DIALECT : "");
+    replies.error(error.withDialect(current));
     runner.dropCopy();
     trigger = new StringBuilder();
     toDescribe = null;
@@ -119,7 +115,7 @@ final class Queries {
     script = null;
     scriptBytes = 0;
     guard.queryEnded();
-    asksCatalogue = false;
+    current = "";
     if (transaction.status() == 'I') {
       prepared.closePortals();
     }
@@ -155,7 +151,7 @@ final class Queries {
   }
 
   private void prepare(String name, String text, int[] types, Consumer<Statement> then) {
-    asksCatalogue = text.contains("pg_catalog");
+    current = text;
     if (trigger.isEmpty()) {
       preparer.prepare(name, text, types, then);
     } else { // A part of a trigger does not compile alone.
@@ -170,7 +166,7 @@ final class Queries {
   }
 
   private void run(Portal portal, Describe describe, int rows, boolean last) {
-    asksCatalogue = portal.statement.text.contains("pg_catalog");
+    current = portal.statement.text;
     runner.run(script == null ? joinTrigger(portal, last) : portal, describe, rows, last);
   }
 
@@ -241,13 +237,13 @@ final class Queries {
               .formatted(count, statement.parameters.count()));
     }
     formats.check(count);
-    List<List<Object>> arguments = new ArrayList<>(count);
+    List<Argument> arguments = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       int length = message.int32();
       byte[] bytes = length == -1 ? null : message.bytes(length);
       arguments.add(statement.parameters.read(i, formats.isBinary(i), bytes));
     }
-    List<List<Object>> used = arguments.subList(0, Preparer.parameters(statement.command));
+    List<Argument> used = arguments.subList(0, Preparer.parameters(statement.command));
     Portal portal = new Portal(statement, used, Formats.read(message), message.size());
     message.end();
     prepared.add(name, portal);
@@ -267,7 +263,7 @@ final class Queries {
         statement.command,
         signature -> {
           replies.parameterDescription(statement.parameters.describe());
-          prepared.foresee(statement, signature);
+          prepared.foresee(statement, signature, true);
           statement.describe(Formats.TEXT, replies);
         });
   }
@@ -280,7 +276,7 @@ final class Queries {
     runner.columns(
         portal.statement.command,
         signature -> {
-          prepared.foresee(portal.statement, signature);
+          prepared.foresee(portal.statement, signature, false);
           portal.statement.describe(portal.formats, replies);
         });
   }

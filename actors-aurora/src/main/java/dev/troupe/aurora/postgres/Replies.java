@@ -150,12 +150,10 @@ final class Replies {
     end();
   }
 
-  void error(PgError error, String hint) {
+  void error(PgError error) {
     copyOut = null;
     fields('E', error.fatal ? "FATAL" : "ERROR", error.state, error.getMessage());
-    if (!hint.isEmpty()) {
-      string("H" + hint);
-    }
+
     if (!error.routine.isEmpty()) {
       string("R" + error.routine);
     }

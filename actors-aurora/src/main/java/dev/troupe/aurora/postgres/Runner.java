@@ -125,23 +125,47 @@ final class Runner {
               transaction.stream(
                   statement,
                   portal,
-                  result -> {
-                    portal.ran(sql.tag(), result, describing);
-                    if (describing && sql.parameters() > 0) {
-                      prepared.remember(portal.statement);
-                    } else if (!describing
-                        && last
-                        && sql.kind() == Kind.QUERY
-                        && transaction.status() == 'I') {
-                      portal.refreshStaleText();
-                    }
-                  }));
+                  result ->
+                      typeResults(
+                          portal,
+                          result,
+                          describing,
+                          () -> ran(portal, sql, result, describing, last))));
     }
     // A write whose rows may yet be refused must not have committed by then.
     boolean mayBeRefused =
         sql.kind() == Kind.WRITE
             && (portal.formats.count() > 1 || portal.statement.mayRefuseRows(describing));
     transaction.enter(sql.kind(), last && sql.statements().size() == 1 && !mayBeRefused);
+  }
+
+  /** A plain name may stand for a view's expression, whose type only the signature has. */
+  private void typeResults(Portal portal, SqlResult result, boolean describing, Runnable then) {
+    Statement statement = portal.statement;
+    if (describing
+        && !portal.isStreaming()
+        && statement.results.lacksSignature(result.columns())
+        && statement.command instanceof Command.Sql sql
+        && sql.kind() == Kind.QUERY) {
+      steps.await(
+          Signature.of(session, sql.statements().get(0)),
+          signature -> {
+            statement.results = new ResultTypes(signature, statement.results.settings());
+            then.run();
+          });
+    } else {
+      then.run();
+    }
+  }
+
+  private void ran(
+      Portal portal, Command.Sql sql, SqlResult result, boolean describing, boolean last) {
+    portal.ran(sql.tag(), result, describing);
+    if (describing && sql.parameters() > 0) {
+      prepared.remember(portal.statement);
+    } else if (!describing && last && sql.kind() == Kind.QUERY && transaction.status() == 'I') {
+      portal.refreshStaleText();
+    }
   }
 
   private void runCatalog(Portal portal, CatalogQuery query, boolean describing) {

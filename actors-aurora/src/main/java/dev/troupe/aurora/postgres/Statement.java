@@ -3,7 +3,6 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.types.Signature;
-import dev.troupe.aurora.types.TimeCollation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,9 @@ final class Statement {
   /** Whether the types were chosen with rows at hand, as they would be after a new Parse. */
   boolean learnt;
 
+  /** Whether the client has asked for the types before it sent any arguments. */
+  private boolean askedAhead;
+
   Statement(String text, Command command, ParameterTypes parameters, ResultTypes results) {
     this.text = text;
     this.command = command;
@@ -33,7 +35,7 @@ final class Statement {
     for (Signature.Parameter it : results.signature().parameters()) {
       lookups += 32L + it.lookup().length();
     }
-    bytes = 512 + 4L * text.length() + 8L * parameters.count() + lookups;
+    bytes = 512 + 6L * text.length() + 8L * parameters.count() + lookups;
   }
 
   /** One without parameters, whose rows are only printed, as by COPY. */
@@ -42,14 +44,8 @@ final class Statement {
         text,
         Translation.of(text),
         new ParameterTypes(
-            new int[0],
-            false,
-            Map.of(),
-            Signature.UNKNOWN,
-            Driver.PSQL,
-            false,
-            () -> TimeCollation.TROUPE_TIME_UTC),
-        new ResultTypes(Signature.UNKNOWN, Driver.PSQL, false));
+            new int[0], Map.of(), Literals.NONE, Signature.UNKNOWN, () -> TypeSettings.PRINTED),
+        new ResultTypes(Signature.UNKNOWN, TypeSettings.PRINTED));
   }
 
   long bytes() {
@@ -61,17 +57,18 @@ final class Statement {
     columns = found;
     learnt = true;
     types = new ColumnType[columns.size()];
-    Arrays.setAll(types, i -> results.of(columns.get(i), i, rows));
+    Arrays.setAll(types, i -> results.of(columns.get(i), i, rows, askedAhead));
   }
 
   /**
    * Chooses its types before it runs. Those that no declaration fixes stay as in {@code last}, if
    * any.
    */
-  void foresee(Signature signature, ColumnType[] last) {
-    results = new ResultTypes(signature, results.driver(), results.postgresTypes());
+  void foresee(Signature signature, ColumnType[] last, boolean unbound) {
+    results = new ResultTypes(signature, results.settings());
     columns = signature.columns();
     learnt = false;
+    askedAhead |= unbound;
     types = new ColumnType[columns.size()];
     boolean known = last != null && last.length == types.length;
     Arrays.setAll(
@@ -79,7 +76,7 @@ final class Statement {
         i ->
             known && (columns.get(i).declaredType().isEmpty() || results.isOpen(columns.get(i), i))
                 ? last[i]
-                : results.ahead(columns.get(i), i));
+                : results.ahead(columns.get(i), i, unbound));
   }
 
   boolean hasColumns(List<SqlColumn> found) {

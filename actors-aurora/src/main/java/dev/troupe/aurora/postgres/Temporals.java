@@ -10,10 +10,13 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +28,54 @@ final class Temporals {
   private static final LocalDateTime LAST = FIRST.withYear(10_000).minus(1, MICROS);
   private static final String UTC = "+00:00";
 
+  /** Further spellings that PostgreSQL reads. Go adds the zone's name to its offset. */
+  private static final Pattern LOOSE =
+      Pattern.compile(
+          "(?i)((?<year>\\d{4})[-/](?<month>\\d\\d?)[-/](?<day>\\d\\d?)(T| ++|$))?"
+              + "((?<hour>\\d\\d?)(?<rest>:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?)\\d*+)? *+"
+              + "(?<zone>Z|UTC|GMT|[a-z]++/[\\w/-]++|[-+][\\d:]++)?((?<=\\d) [a-z]{3,5})?");
+
   private Temporals() {}
+
+  /** A date or a time in {@code FORM}; empty if the text is none. */
+  static Optional<String> respelled(String text, SqlType type) {
+    if (text.matches("(?i)-?infinity") && type != SqlType.TIME) {
+      return Optional.of(text(text.startsWith("-") ? FIRST : LAST, type));
+    }
+    try {
+      return Optional.of(FORM.matcher(text).matches() ? text : inForm(text))
+          .filter(it -> parse(it, type, true).isPresent());
+    } catch (DateTimeException noSuchDayOrZone) {
+      return Optional.empty();
+    }
+  }
+
+  private static String inForm(String text) {
+    Matcher it = LOOSE.matcher(text.strip());
+    if (!it.matches()) {
+      return "";
+    }
+    String date =
+        it.group("year") == null
+            ? ""
+            : it.group("year")
+                + "-"
+                + twoDigits(it.group("month"))
+                + "-"
+                + twoDigits(it.group("day"));
+    String time = it.group("hour") == null ? "" : twoDigits(it.group("hour")) + it.group("rest");
+    String zone = it.group("zone");
+    if (zone == null || date.isEmpty() || time.isEmpty()) {
+      return (date + " " + time).strip();
+    }
+    ZoneId id = ZoneId.of(zone.contains("/") ? zone : zone.toUpperCase(Locale.ROOT));
+    ZoneOffset offset = LocalDateTime.parse(date + "T" + time).atZone(id).getOffset();
+    return date + " " + time + zone(-offset.getTotalSeconds());
+  }
+
+  private static String twoDigits(String number) {
+    return number.length() == 1 ? "0" + number : number;
+  }
 
   /**
    * The text to store for a driver's date or time, and then the others under which rows may have
@@ -47,7 +97,12 @@ final class Temporals {
     } else if (zone.length() > UTC.length()) {
       return List.of(convert(sent, SqlType.TIMESTAMPTZ), sent);
     }
-    String stored = zone.length() == 3 ? local + zone + ":00" : sent;
+    String stored =
+        switch (zone.length()) {
+          case 3 -> local + zone + ":00";
+          case 5 -> local + zone.substring(0, 3) + ":" + zone.substring(3);
+          default -> sent;
+        };
     // CURRENT_TIMESTAMP writes UTC without a zone.
     return Stream.<Object>of(stored, sent, zone.equals("+00") ? local : sent).distinct().toList();
   }
@@ -59,7 +114,8 @@ final class Temporals {
 
   /** As PostgreSQL's cast, which drops the parts that the type lacks. */
   static String convert(String text, SqlType type) {
-    return parse(text, type, type == SqlType.TIMESTAMPTZ)
+    return respelled(text, type)
+        .flatMap(it -> parse(it, type, type == SqlType.TIMESTAMPTZ))
         .map(it -> text(it, type))
         .orElseThrow(() -> new PgError("22007", "a " + type + " must be written as in ISO 8601"));
   }

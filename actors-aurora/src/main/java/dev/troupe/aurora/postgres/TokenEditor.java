@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.types.Inference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,6 +18,9 @@ import java.util.stream.IntStream;
 final class TokenEditor {
   private static final Set<String> OPERATORS =
       Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "->", "->>", "::");
+
+  /** Nested comparisons that repeat their operands grow exponentially. */
+  private static final int MOST_ADDED = 1 << 20;
 
   private final String sql;
   private final SortedMap<Integer, String> replacements = new TreeMap<>();
@@ -59,9 +63,9 @@ final class TokenEditor {
     return at < 0 || at >= size() ? "" : sql.substring(starts[at], ends[at]);
   }
 
-  /** Both ends are included. */
-  String text(int first, int last) {
-    return sql.substring(starts[first], ends[Math.min(last, size() - 1)]);
+  /** Whether the next token follows it without a gap. */
+  boolean touchesNext(int at) {
+    return at >= 0 && at + 1 < size() && ends[at] == starts[at + 1];
   }
 
   /** The next token, or the one behind its partner if this one opens a parenthesis or a CASE. */
@@ -110,12 +114,22 @@ final class TokenEditor {
   }
 
   String edited() {
+    return size() == 0 ? sql : edited(0, size() - 1, Map.of());
+  }
+
+  /** A part of the statement, with some further tokens replaced. Both ends are included. */
+  String edited(int first, int last, Map<Integer, String> further) {
+    SortedMap<Integer, String> all = new TreeMap<>(replacements.subMap(first, last + 1));
+    further.forEach((at, text) -> all.put(at, " " + text + " "));
     StringBuilder out = new StringBuilder();
-    int copied = 0;
-    for (int at : replacements.keySet()) {
-      out.append(sql, copied, starts[at]).append(replacements.get(at));
-      copied = ends[at];
+    int copied = starts[first];
+    for (Map.Entry<Integer, String> it : all.subMap(first, last + 1).entrySet()) {
+      out.append(sql, copied, starts[it.getKey()]).append(it.getValue());
+      copied = ends[it.getKey()];
     }
-    return out.append(sql, copied, sql.length()).toString();
+    if (out.length() > MOST_ADDED + 32L * sql.length()) {
+      throw Inference.tooComplex();
+    }
+    return out.append(sql, copied, ends[last]).toString();
   }
 }

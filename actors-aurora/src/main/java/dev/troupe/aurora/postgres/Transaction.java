@@ -220,7 +220,7 @@ final class Transaction {
     }
     // psql goes on after a failed BEGIN, and each statement would commit by itself. A driver does
     // not, and would never send the ROLLBACK.
-    if (beginning && variables.driver() == Driver.PSQL) {
+    if (beginning && variables.types().style() == TypeSettings.Style.PRINTED) {
       state = State.FAILED;
     }
     beginning = false;

@@ -32,7 +32,8 @@ final class Translation {
         ? new Command.Empty()
         : CatalogQuery.of(statement)
             .<Command>map(Command.Catalog::new)
-            .orElseGet(() -> new Translation(Casts.translated(statement)).command());
+            .orElseGet(
+                () -> new Translation(Serials.translated(Casts.translated(statement))).command());
   }
 
   /** Whether it is a CREATE TRIGGER that the next semicolon would not end. */

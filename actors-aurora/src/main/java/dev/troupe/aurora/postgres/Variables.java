@@ -18,7 +18,8 @@ final class Variables {
   /** The entries of a client's first message that are no settings. */
   private static final Pattern LOGIN = Pattern.compile("user|database|options|_pq_\\..*");
 
-  private static final String TYPES = "postgres_types";
+  static final String TYPES = "postgres_types";
+  static final String STYLE = "type_style";
   private static final String ZONE = "timezone";
   private static final String STORED_ZONE = "stored_time_zone";
 
@@ -27,14 +28,14 @@ final class Variables {
       Pattern.compile(
           "(lock|transaction|idle_.*)_timeout|jit|geqo|.*work_mem|synchronous_commit|plan_cache_mode|(enable|tcp|log)_.*");
 
-  private static final String TRUE = "on|true|yes|1";
-  private static final String FALSE = "off|false|no|0";
+  private static final String TRUE = "on|t|true|y|yes|1";
+  private static final String FALSE = "off|f|false|n|no|0";
   private static final String TIMEOUT = "statement_timeout";
   private static final Pattern UTC =
       Pattern.compile(
           "(?i)Z|LOCAL|(Etc/)?(UTC|GMT)([+-]?0+)?|(INTERVAL)?[+-]?0+(:00)?(HOURTOMINUTE)?");
   private static final int MAX_LENGTH = 256;
-  private static final Pattern DURATION = Pattern.compile("([0-9]{1,9}) ?(ms|s|min|)");
+  private static final Pattern DURATION = Pattern.compile("([0-9]{1,9}) ?(ms|s|min|h|)");
 
   /**
    * @param reported whether the client hears its value at the start and after each change
@@ -51,9 +52,10 @@ final class Variables {
             new Variable("server_version_num", "150000", false, null),
             new Variable("server_encoding", "UTF8", true, null),
             new Variable("integer_datetimes", "on", true, null),
+            new Variable("is_superuser", "off", true, null),
             new Variable("in_hot_standby", "off", true, null),
             new Variable("transaction_isolation", "serializable", false, null),
-            new Variable("standard_conforming_strings", "on", true, "on"),
+            new Variable("standard_conforming_strings", "on", true, TRUE),
             new Variable("client_encoding", "UTF8", true, "'?(UTF-?8|UNICODE|SQL_ASCII)'?"),
             new Variable(READ_ONLY, "off", true, TRUE + "|" + FALSE),
             new Variable(
@@ -62,13 +64,15 @@ final class Variables {
                 false,
                 "serializable|repeatable read|read (un)?committed"),
             new Variable("bytea_output", "hex", false, "hex"),
-            new Variable(TYPES, "off", false, "on|off"),
+            new Variable(TYPES, "auto", false, "auto|dates|" + TRUE + "|" + FALSE),
+            new Variable(STYLE, "plain", false, "plain|numeric|json|jdbc|printed"),
             new Variable(STORED_ZONE, "unknown", false, "unknown|utc|local"),
             new Variable(TIMEOUT, "0", false, DURATION.pattern()),
             new Variable("application_name", "", true, ".*"),
             new Variable("DateStyle", "ISO, MDY", true, "ISO.*"),
             new Variable("TimeZone", "UTC", true, ".*"),
-            new Variable("IntervalStyle", "postgres", false, ".*"),
+            new Variable(
+                "IntervalStyle", "postgres", true, "postgres(_verbose)?|sql_standard|iso_8601"),
             new Variable("extra_float_digits", "1", false, "[123]"),
             new Variable("client_min_messages", "notice", false, ".*"),
             new Variable("search_path", "public", false, "(.*,)? *\"?(public|main)\"? *(,.*)?"))
@@ -83,7 +87,7 @@ final class Variables {
   private Map<String, String> atStart;
 
   private long timeoutMillis;
-  private Driver driver;
+  private TypeSettings types;
   private String user;
   private String database;
 
@@ -103,11 +107,8 @@ final class Variables {
         });
     user = wanted.getOrDefault("user", "");
     database = wanted.getOrDefault("database", user);
-    driver = Driver.of(wanted);
-    if (driver == Driver.ASYNCPG) { // It could not send a date otherwise.
-      values.putIfAbsent(TYPES, "on");
-    }
-    if (driver != Driver.PGJDBC && foreignZone().isPresent()) {
+    LoginDefaults.of(wanted).forEach(values::putIfAbsent);
+    if (!get(STYLE).equals("jdbc") && foreignZone().isPresent()) {
       replies.warning("01000", "the engine's time zone is UTC, and cannot be changed");
     }
     atStart = Map.copyOf(values);
@@ -126,13 +127,18 @@ final class Variables {
     return Optional.ofNullable(values.get(ZONE)).filter(it -> !UTC.matcher(it).matches());
   }
 
-  /** The collation for a time with a zone and a stored one without. */
-  TimeCollation storedZone() {
-    return switch (get(STORED_ZONE).toLowerCase(Locale.ROOT)) {
-      case "utc" -> TimeCollation.TROUPE_TIME_UTC;
-      case "local" -> TimeCollation.TROUPE_TIME_LOCAL;
-      default -> TimeCollation.TROUPE_TIME_CHECKED;
-    };
+  TypeSettings types() {
+    if (types == null) {
+      TimeCollation storedZone =
+          switch (get(STORED_ZONE)) {
+            case "utc" -> TimeCollation.TROUPE_TIME_UTC;
+            case "local" -> TimeCollation.TROUPE_TIME_LOCAL;
+            default -> TimeCollation.TROUPE_TIME_CHECKED;
+          };
+      var style = TypeSettings.Style.valueOf(get(STYLE).toUpperCase(Locale.ROOT));
+      types = new TypeSettings(style, get(TYPES), storedZone, foreignZone().isPresent());
+    }
+    return types;
   }
 
   void set(Command.SetVariable set, boolean inTransaction) {
@@ -172,6 +178,7 @@ final class Variables {
   }
 
   private void apply(Command.SetVariable set) {
+    types = null;
     // A login may name any zone, because pgjdbc sends its JVM's unasked.
     if (ZONE.equals(set.name()) && set.value() != null && !UTC.matcher(set.value()).matches()) {
       values.put(ZONE, checked(known(ZONE), set.value())); // for a client that goes on
@@ -200,14 +207,6 @@ final class Variables {
     return !get("client_min_messages").equalsIgnoreCase("error");
   }
 
-  Driver driver() {
-    return driver;
-  }
-
-  boolean postgresTypes() {
-    return "on".equalsIgnoreCase(values.get(TYPES));
-  }
-
   boolean readOnly() {
     return "on".equalsIgnoreCase(values.get(READ_ONLY));
   }
@@ -221,11 +220,7 @@ final class Variables {
     if (known(name).reported()) {
       replies.parameterStatus(known(name).name(), get(name));
     }
-    Matcher time = DURATION.matcher(get(TIMEOUT).toLowerCase(Locale.ROOT));
-    if (time.matches()) {
-      long unit = Map.of("s", 1_000, "min", 60_000).getOrDefault(time.group(2), 1);
-      timeoutMillis = Long.parseLong(time.group(1)) * unit;
-    }
+    timeoutMillis = millis(get(TIMEOUT));
   }
 
   private static String checked(Variable variable, String value) {
@@ -238,13 +233,43 @@ final class Variables {
           "parameter \"%s\" takes up to %s characters that match %s"
               .formatted(variable.name(), MAX_LENGTH, variable.allowed()));
     }
-    if (variable.name().equals(READ_ONLY)) {
-      return value.matches("(?i)" + TRUE) ? "on" : "off";
+    return canonical(variable, value);
+  }
+
+  /** As PostgreSQL reports it. Drivers compare the text, and libpq takes ON for off. */
+  private static String canonical(Variable variable, String value) {
+    String lower = value.toLowerCase(Locale.ROOT);
+    return switch (variable.name()) {
+      case "application_name", "extra_float_digits" -> value;
+      case "client_encoding" -> variable.initial();
+      case "DateStyle" ->
+          lower.matches(".*(dmy|euro).*") && !lower.contains("noneuro")
+              ? "ISO, DMY"
+              : lower.contains("ymd") ? "ISO, YMD" : variable.initial();
+      case "TimeZone" ->
+          UTC.matcher(value).matches() && !value.matches("Etc/.*|GMT") ? "UTC" : value;
+      case "search_path" -> value.replaceAll("(?<!\")\\$user", "\"$0\"");
+      case TIMEOUT -> duration(millis(lower));
+
+      default -> lower.matches(TRUE) ? "on" : lower.matches(FALSE) ? "off" : lower;
+    };
+  }
+
+  private static long millis(String duration) {
+    Matcher time = DURATION.matcher(duration);
+    return time.matches()
+        ? Long.parseLong(time.group(1))
+            * Map.of("s", 1_000, "min", 60_000, "h", 3_600_000).getOrDefault(time.group(2), 1)
+        : 0;
+  }
+
+  private static String duration(long millis) {
+    if (millis % 1_000 != 0 || millis == 0) {
+      return millis == 0 ? "0" : millis + "ms";
+    } else if (millis % 60_000 != 0) {
+      return millis / 1_000 + "s";
     }
-    // Drivers compare these two with what they expect.
-    return List.of("client_encoding", "DateStyle").contains(variable.name())
-        ? variable.initial()
-        : value;
+    return millis % 3_600_000 == 0 ? millis / 3_600_000 + "h" : millis / 60_000 + "min";
   }
 
   private static Variable known(String name) {

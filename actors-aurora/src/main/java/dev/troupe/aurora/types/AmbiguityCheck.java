@@ -26,13 +26,15 @@ public final class AmbiguityCheck {
     refusal = null;
   }
 
-  /** Notes how a parameter was read for one row. All rows must agree. */
-  public void read(int parameter, int bits) {
-    if (bits != 0
-        && readings.merge(parameter, bits, (one, other) -> one | other) == (TEXT | NUMBER)) {
+  /** The bits of a key that hold its parameter's number. */
+  public static final int PARAMETER_BITS = 16;
+
+  /** Notes how a parameter was read for one row. All notes with the same key must agree. */
+  public void read(int key, int bits) {
+    if (bits != 0 && readings.merge(key, bits, (one, other) -> one | other) == (TEXT | NUMBER)) {
       refusal =
-          "$%s has no type, and matches other rows as text than as a number; CAST it, or the value that it is compared with"
-              .formatted(parameter);
+          "$%s has no type, and matches other rows as text than as a number; CAST it, as +CAST($%1$s AS TEXT) or +CAST($%1$s AS NUMERIC)"
+              .formatted(key % (1 << PARAMETER_BITS));
     }
   }
 

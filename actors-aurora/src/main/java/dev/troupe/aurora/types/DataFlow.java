@@ -72,6 +72,7 @@ final class DataFlow {
         index -> {
           Value value = value(columns.get(index).type());
           value.column = columns.get(index);
+          value.lends.addAll(value.column.lends());
           return value;
         });
   }
@@ -156,6 +157,7 @@ final class DataFlow {
     Value value =
         derive(call.op(), call.derivation(), call.arguments().filter(call::passesOn).toArray());
     value.type = call.result();
+    value.lends.addAll(call.lends());
     return value;
   }
 

@@ -2,33 +2,40 @@ package dev.troupe.aurora.types;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** A call of one of SQLite's functions, with the types that it takes and gives. */
 record FunctionCall(Instruction op) {
   /**
-   * Each line has a result, the arguments, of which the last repeats, and the functions. The
-   * letters are Bit, Integer, Real, Number, Text, X for a blob, and Any. A result that is a copy of
-   * an argument is marked with "=", as is that argument; "+" is a calculation with it, and "-" a
-   * part of it.
+   * Each line has a result, the arguments, of which the last repeats, or the last two before a "*",
+   * and the functions. The letters are Bit, Integer, Real, Number, Text, X for a blob, Date or
+   * time, and Any; "_" takes "7" and 7 alike. A result that is a copy of an argument is marked with
+   * "=", as is that argument; "+" is a calculation with it, and "-" a part of it.
    */
   private static final String TABLE =
       """
       B T like glob match json_valid
-      I A count row_number rank dense_rank random changes total_changes last_insert_rowid
+      I _ count row_number rank dense_rank random changes total_changes last_insert_rowid
       I T unicode json_array_length json_error_position
-      I A length octet_length instr
+      I _ length octet_length instr
       I N sign ntile
-      N T unixepoch
-      R T julianday
-      R A percent_rank cume_dist bm25
+      N DT unixepoch
+      R DT julianday
+      R _ percent_rank cume_dist bm25
       R N avg total round pi sqrt pow power exp ln log log2 log10 mod degrees radians
       R N sin cos tan asin acos atan atan2 sinh cosh tanh asinh acosh atanh
       T T lower upper trim ltrim rtrim replace concat concat_ws group_concat string_agg unistr
-      T T date time datetime strftime timediff current_date current_time current_timestamp
+      T TDT strftime
+      T D timediff
+      T DT date time datetime current_date current_time current_timestamp
       T T json json_type json_patch json_remove json_pretty sqlite_version
-      T A typeof hex quote printf format highlight snippet -> json_quote json_array
-      T TA json_object json_set json_insert json_replace json_group_object
+      T _ hex printf format highlight snippet
+      T A typeof quote json_quote json_array
+      T TA ->
+      A TA ->>
+      T TA* json_object json_group_object
+      T TTA* json_set json_insert json_replace
       T A json_group_array
       T I char
       - =I substr substring
@@ -90,9 +97,31 @@ record FunctionCall(Instruction op) {
     return type(letter(1, register - op.p2()));
   }
 
+  /** Whether its result is the same for the argument as text and as a number. */
+  boolean ignoresType(int register) {
+    return letter(1, register - op.p2()) == '_' || derivation() == Value.Derivation.SUBSTRING;
+  }
+
+  boolean readsTime(int register) {
+    return letter(1, register - op.p2()) == 'D';
+  }
+
+  /** The traits of a parameter that is compared with its result. */
+  Set<Trait> lends() {
+    return switch (name()) {
+      case "datetime", "current_timestamp" -> Set.of(Trait.MOMENT, Trait.MEETS_UTC);
+      case "date", "current_date" -> Set.of(Trait.MOMENT);
+      default -> Set.of();
+    };
+  }
+
   private char letter(int word, int index) {
     String letters = BY_NAME.getOrDefault(name(), UNKNOWN)[word];
-    return letters.charAt(Math.min(index, letters.length() - 1));
+    int last = letters.length() - 1;
+    if (letters.endsWith("*") && index >= last) {
+      return letters.charAt(last - 2 + (index - last) % 2);
+    }
+    return letters.charAt(Math.min(index, last));
   }
 
   private static SqlType type(char letter) {
@@ -101,7 +130,7 @@ record FunctionCall(Instruction op) {
       case 'I' -> SqlType.INTEGER;
       case 'R' -> SqlType.REAL;
       case 'N' -> SqlType.NUMBER;
-      case 'T' -> SqlType.TEXT;
+      case 'T', 'D' -> SqlType.TEXT;
       case 'X' -> SqlType.BLOB;
       case 'A' -> SqlType.ANY;
       default -> SqlType.NONE;

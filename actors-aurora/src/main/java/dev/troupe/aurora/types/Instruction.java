@@ -58,6 +58,22 @@ record Instruction(int address, String opcode, int p1, int p2, int p3, String p4
     return COMPARISONS.contains(opcode);
   }
 
+  /** Whether a comparison or a seek asks for an order. An index also finds equal keys so. */
+  boolean orders() {
+    return opcode.matches("[LG][te]|(Seek|Idx)[LG][TE]");
+  }
+
+  /** Whether a comparison turns its operands into numbers if it can. */
+  boolean hasNumericAffinity() {
+    return (p5 & 0x47) >= 'C';
+  }
+
+  /** The number of fields by which the temporary table that it opens is sorted. */
+  int keyFields() {
+    boolean sorts = (is("SorterOpen") || is("OpenEphemeral")) && p4.startsWith("k(");
+    return sorts ? Integer.parseInt(p4.split("[(,)]", -1)[1]) : 0;
+  }
+
   /** Whether it compares the key in P3 with those of the cursor in P1. */
   boolean seeks() {
     return SEEKS.contains(opcode);

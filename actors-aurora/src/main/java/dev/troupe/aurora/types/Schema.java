@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads the columns of tables and indexes, in the order of their records. */
@@ -24,8 +25,19 @@ final class Schema {
   private static final Pattern UTC_NOW =
       Pattern.compile("(?is)(?!.*localtime).*(current_timestamp|'now'|datetime\\().*");
 
-  /** The names are quoted. An index's rowid and expressions have the name null. */
-  record Column(String table, String name, String collation, SqlType type, boolean defaultsToUtc) {}
+  /**
+   * The names are quoted. An index's rowid and expressions have the name null.
+   *
+   * @param converts whether its affinity stores "7" and 7 alike
+   * @param lends the traits of a parameter that meets it
+   */
+  record Column(
+      String table,
+      String name,
+      String collation,
+      SqlType type,
+      boolean converts,
+      Set<Trait> lends) {}
 
   private final Database database;
   private final Map<Integer, List<Column>> byRootPage = new HashMap<>();
@@ -51,18 +63,36 @@ final class Schema {
     List<List<Object>> indexed = database.rows(INDEX, name, table);
     List<Column> columns = new ArrayList<>();
     for (List<Object> row : indexed.isEmpty() ? database.rows(TABLE, table) : indexed) {
-      SqlType type =
-          row.get(1) instanceof String declaration
-              ? SqlType.declared(declaration)
-              : expressionType(name, rootPage, columns.size());
-      boolean utc = UTC_NOW.matcher(String.valueOf(row.get(3))).matches();
-      columns.add(new Column(quoted(table), quoted(row.get(0)), quoted(row.get(2)), type, utc));
+      String declaration = (String) row.get(1);
+      Value value =
+          declaration == null
+              ? expression(name, rootPage, columns.size())
+              : declared(declaration, String.valueOf(row.get(3)));
+      boolean converts = declaration != null && !declaration.matches("(?i)|ANY");
+      columns.add(
+          new Column(
+              quoted(table),
+              quoted(row.get(0)),
+              quoted(row.get(2)),
+              value.type,
+              converts,
+              value.lends));
     }
     return columns;
   }
 
+  private static Value declared(String declaration, String initial) {
+    Value value = new Value(SqlType.declared(declaration), List::of);
+    if (UTC_NOW.matcher(initial).matches()) {
+      value.lends.addAll(List.of(Trait.MEETS_UTC, Trait.MOMENT));
+    } else if (SqlType.isWide(declaration)) {
+      value.lends.add(Trait.WIDE);
+    }
+    return value;
+  }
+
   /** The program that would fill an index shows what its expressions give. */
-  private SqlType expressionType(Object index, int rootPage, int field) {
+  private Value expression(Object index, int rootPage, int field) {
     DataFlow flow =
         new DataFlow(
             explain("REINDEX main." + quoted(index)),
@@ -73,7 +103,7 @@ final class Schema {
             .map(op -> flow.field(flow.read(op, op.p2()), field))
             .toList();
     flow.solve();
-    return filled.isEmpty() ? SqlType.ANY : filled.get(0).type;
+    return filled.isEmpty() ? flow.value(SqlType.ANY) : filled.get(0);
   }
 
   private static String quoted(Object name) {

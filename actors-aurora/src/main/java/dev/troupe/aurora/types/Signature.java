@@ -4,8 +4,11 @@ import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlDescription;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -22,11 +25,14 @@ public record Signature(
    *
    * @param lookup a query for the stored value that equals it, with the statement's parameters;
    *     empty unless the statement seeks it in a column, or stores it as a unique key
-   * @param meetsUtc whether it is compared with a column whose default is the time in UTC
-   * @param divides whether it is an operand of a division
    */
   @InternalApi
-  public record Parameter(SqlType type, String lookup, boolean meetsUtc, boolean divides) {}
+  public record Parameter(SqlType type, String lookup, Set<Trait> traits) {
+    /** Whether any of its uses has one of these traits. */
+    public boolean has(Trait... wanted) {
+      return Stream.of(wanted).anyMatch(traits::contains);
+    }
+  }
 
   /** A session that infers types. */
   @InternalApi
@@ -51,7 +57,7 @@ public record Signature(
   public Parameter parameter(int index) {
     return index < parameters.size()
         ? parameters.get(index)
-        : new Parameter(SqlType.NONE, "", false, false);
+        : new Parameter(SqlType.NONE, "", Set.of());
   }
 
   /** Counts from 0. */
@@ -81,12 +87,31 @@ public record Signature(
         tables.get(0).rows().stream().map(Signature::type).toList());
   }
 
+  /** Nodes before format 5 know only the first four fields. */
   private static List<Object> row(Parameter it) {
-    return List.of(it.type().name(), it.lookup(), it.meetsUtc() ? 1L : 0L, it.divides() ? 1L : 0L);
+    return List.of(
+        it.type().name(),
+        it.lookup(),
+        it.has(Trait.MEETS_UTC) ? 1L : 0L,
+        it.has(Trait.DIVIDES) ? 1L : 0L,
+        it.traits().stream().map(Trait::name).collect(Collectors.joining(" ")));
   }
 
   private static Parameter parameterOf(List<Object> row) {
-    return new Parameter(type(row), "" + row.get(1), row.get(2).equals(1L), row.get(3).equals(1L));
+    Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    for (Trait trait : Trait.values()) {
+      boolean holds =
+          switch (trait) {
+            case MEETS_UTC -> row.get(2).equals(1L);
+            case DIVIDES -> row.get(3).equals(1L);
+            default -> row.size() > 4 && row.get(4).toString().contains(trait.name());
+          };
+      if (holds) {
+        traits.add(trait);
+      }
+    }
+    boolean mayBeObserved = row.size() == 4 && type(row) == SqlType.NONE;
+    return new Parameter(mayBeObserved ? SqlType.ANY : type(row), "" + row.get(1), traits);
   }
 
   private static SqlType type(List<Object> row) {

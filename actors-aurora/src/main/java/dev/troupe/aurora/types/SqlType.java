@@ -32,7 +32,7 @@ public enum SqlType {
   public static SqlType declared(String declaration) {
     String name = declaration.toUpperCase(Locale.ROOT);
     if (has(name, "INT")) {
-      return INTEGER;
+      return has(name, "INTERVAL", "POINT") ? ANY : INTEGER;
     } else if (has(name, "CHAR", "TEXT", "CLOB")) {
       return TEXT;
     } else if (has(name, "BLOB", "BYTEA", "BINARY")) {
@@ -49,6 +49,11 @@ public enum SqlType {
       case "BIT", "SERIAL", "BIGSERIAL" -> INTEGER;
       default -> name.startsWith("BOOL") ? BOOLEAN : name.startsWith("TIME(") ? TIME : ANY;
     };
+  }
+
+  /** Whether a declaration is a decimal one that allows more digits than a double has. */
+  public static boolean isWide(String declaration) {
+    return declaration.matches("(?i)(NUMERIC|DECIMAL)(?! *\\( *(1[0-5]|[0-9]) *[,)]).*");
   }
 
   private static boolean has(String name, String... parts) {

@@ -32,7 +32,7 @@ public enum TimeCollation {
   public static final Pattern FORM =
       Pattern.compile(
           "(?=\\d)(?<date>\\d{4}-\\d\\d-\\d\\d)?[ T]?(?<time>\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?)?"
-              + " ?(?<zone>Z|[-+]\\d\\d(:\\d\\d){0,2})?");
+              + " ?(?<zone>Z|[-+]\\d\\d(:?\\d\\d){0,2})?");
 
   /** The forms of CURRENT_TIMESTAMP and datetime(). */
   private static final Pattern CLOCK = Pattern.compile(".{10} ..:..:..(\\.\\d{3})?");

@@ -1,6 +1,8 @@
 package dev.troupe.aurora.types;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -25,6 +27,9 @@ final class Value {
 
   SqlType type;
   Derivation derivation = Derivation.COPY;
+
+  /** The traits of a parameter that meets it. */
+  final Set<Trait> lends = EnumSet.noneOf(Trait.class);
 
   /** Set for a parameter or a literal. */
   Instruction constant;
@@ -55,8 +60,16 @@ final class Value {
   /** Includes its sources' types in its own, and tells whether that has changed. */
   boolean widen() {
     SqlType before = type;
-    sources().forEach(it -> type = type.join(derivation.apply(it.type)));
-    return type != before;
+    int traits = lends.size();
+    for (Value source : sources()) {
+      type = type.join(derivation.apply(source.type));
+      if (derivation == Derivation.COPY) {
+        lends.addAll(source.lends);
+      } else if (source.lends.contains(Trait.WIDE)) {
+        lends.add(Trait.WIDE);
+      }
+    }
+    return type != before || lends.size() != traits;
   }
 
   boolean isParameter() {

@@ -1,9 +1,7 @@
 package dev.troupe.aurora.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.differential.Work.Step;
 import dev.troupe.aurora.hrana.HranaPort;
@@ -18,11 +16,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -30,9 +29,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -44,10 +45,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class DifferentialTest {
   private static final long SEED = Long.getLong("differential.seed", 1);
-  private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Path NODE_MODULES =
-      Path.of("../target/test-drivers/node_modules").toAbsolutePath();
   private static final String HRANA = "@libsql/client";
+
+  private static final Set<List<String>> LOADED = new HashSet<>();
+
+  /**
+   * The port names the cast. A driver refuses by itself what is not of the type that it was told.
+   */
+  private static final String REFUSAL =
+      "(?s).*(CAST it|invalid input for query argument|cannot convert|unable to encode).*";
 
   @TempDir static Path folder;
 
@@ -132,9 +138,78 @@ class DifferentialTest {
         .containsExactly("text UTC", "text 12:00:00, text utc", "0A000", "", "text 12:00:00");
   }
 
-  /** pg is missing because it sends the same bytes for both, and asyncpg refuses the number. */
+  static Stream<String> drivers() {
+    String all =
+        "pgjdbc,psycopg2,psycopg,asyncpg,pg,postgres,postgres3,ruby-pg,sequel,pdo,dbd-pg,pgx,lib/pq";
+    return Stream.of(System.getProperty("differential.drivers", all).split(",", -1));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"pgjdbc", "psycopg2", "psycopg", "postgres", "postgres3"})
+  @MethodSource("drivers")
+  void generatedStatementsAreRightOrRefused(String driver) throws Exception {
+    judge(
+        driver,
+        "generated",
+        Cases.generated(
+            SEED + driver.hashCode(), Integer.getInteger("differential.combinations", 40)),
+        0.5);
+  }
+
+  @Tag("soak")
+  @ParameterizedTest
+  @MethodSource("drivers")
+  void soAreAllCombinations(String driver) throws Exception {
+    judge(driver, "all generated", Cases.generated(SEED, Integer.MAX_VALUE), 0.5);
+  }
+
+  @ParameterizedTest
+  @MethodSource("drivers")
+  @EnabledIfSystemProperty(named = "differential.cases", matches = ".+")
+  void soAreTheCasesOfAFolder(String driver) throws Exception {
+    // asyncpg itself refuses all but a string for a place without a type.
+    double leastRight = driver.equals("asyncpg") ? 0.6 : 0.85;
+    judge(
+        driver,
+        "folder",
+        Cases.read(Path.of(System.getProperty("differential.cases"))),
+        leastRight);
+  }
+
+  /** Prints a row of the table, and leaves the refusals in {@code target}. */
+  private static void judge(String driver, String name, Cases cases, double leastRight)
+      throws Exception {
+    if (LOADED.add(cases.schema())) {
+      execute(sqlUrl, String.join(";", cases.schema()));
+    }
+    Cases.Score score = cases.score(run(driver, sqlUrl, cases.steps()));
+    System.out.printf(
+        "| %s | %s | %s right | %s refused | %s wrong |%n",
+        name, driver, score.right(), score.refused().size(), score.wrong().size());
+    Files.write(
+        Path.of("target", ("refused " + name + " " + driver).replaceAll("\\W", "-") + ".txt"),
+        score.refused());
+    assertThat(score.wrong()).isEmpty();
+    assertThat(score.refused()).allMatch(it -> it.matches(REFUSAL));
+    assertThat((double) score.right()).isGreaterThanOrEqualTo(leastRight * cases.all().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pgx", "lib/pq"})
+  void goScansTimestampsWithoutAnOption(String driver) throws Exception {
+    List<Step> work =
+        Stream.of(
+                "CREATE TABLE IF NOT EXISTS noon (at TIMESTAMP)",
+                "INSERT INTO noon VALUES ('2024-03-01 12:00:00 +0100')",
+                "SELECT at FROM noon LIMIT 1")
+            .map(Cases::plain)
+            .toList();
+    assertThat(run(driver, sqlUrl, work).get(2).values())
+        .containsExactly("time 2024-03-01T11:00:00Z");
+  }
+
+  /** The other drivers send the same bytes for both, or refuse the number. */
+  @ParameterizedTest
+  @ValueSource(strings = {"pgjdbc", "psycopg2", "postgres", "postgres3"})
   void aParameterWithoutATypeArrivesAsItWasSent(String driver) throws Exception {
     List<Work.Argument> sent =
         List.of(
@@ -208,41 +283,6 @@ class DifferentialTest {
   }
 
   private static List<Answer> run(String driver, String url, List<Step> work) throws Exception {
-    if (driver.equals("pgjdbc")) {
-      return JdbcClient.run("jdbc:" + url, work);
-    }
-    boolean python = driver.matches("psycopg2?|asyncpg");
-    boolean installed =
-        Files.exists(
-            (python ? Path.of("/usr/lib/python3/dist-packages") : NODE_MODULES).resolve(driver));
-    assumeTrue(
-        installed || "true".equals(System.getenv("CI")),
-        driver + " is missing: scripts/install-test-tools");
-    Path file = Files.write(folder.resolve("steps.json"), JSON.writeValueAsBytes(work));
-    String login = url.replaceFirst("//(.*)\\?.*user=(.*)&password=(.*)", "//$2:$3@$1");
-    String output =
-        outputOf(
-            python ? "/usr/bin/python3" : "node",
-            "" + Work.FOLDER.resolve(python ? "run.py" : "run.cjs"),
-            driver,
-            login,
-            "" + file);
-    return JSON.readerFor(Answer.class).<Answer>readValues(output).readAll();
-  }
-
-  private static String outputOf(String... command) throws Exception {
-    Path out = folder.resolve("out");
-    Path errors = folder.resolve("errors");
-    ProcessBuilder builder =
-        new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(errors.toFile());
-    builder.environment().putAll(Map.of("NODE_PATH", "" + NODE_MODULES, "TZ", Work.ZONE));
-    Process process = builder.start();
-    try {
-      assertThat(process.waitFor(240, TimeUnit.SECONDS)).as("the driver ends").isTrue();
-      assertThat(process.exitValue()).as(Files.readString(errors)).isZero();
-      return Files.readString(out);
-    } finally {
-      process.destroyForcibly();
-    }
+    return new Drivers(folder).run(driver, url, work);
   }
 }

@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.types.Signature;
-import dev.troupe.aurora.types.TimeCollation;
+import dev.troupe.aurora.types.SqlType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,19 +47,10 @@ class CodecsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"007", "1.10", "+1", "-0", "1e3", "0.00001", "0.1234567890123456", " 1"})
-  void textWithoutATypeStaysTextIfANumberWouldChangeIt(String text) {
-    var types =
-        new ParameterTypes(
-            new int[1],
-            false,
-            Map.of(),
-            Signature.UNKNOWN,
-            Driver.OTHER,
-            false,
-            () -> TimeCollation.TROUPE_TIME_UTC);
-
-    assertThat(types.read(0, false, text.getBytes(UTF_8))).containsExactly(text);
+  @ValueSource(strings = {"007", "+1", "1.", ".5", "0x1f", " 1", "True story"})
+  void textThatNoProgramPrintsForANumberNeedsNoCast(String text) {
+    var open = new Signature.Parameter(SqlType.ANY, "", Set.of());
+    assertThat(new Reading(open, TypeSettings.PRINTED).untyped(text)).isEqualTo(Argument.of(text));
   }
 
   @Test

@@ -91,7 +91,7 @@ class OutsideClientsTest {
             "CREATE TABLE\nCOPY 2\n",
             "ERROR:  23505: UNIQUE constraint failed: people.id\n",
             "1|Zoë, \"Z\"|0.5|\\x00ff\n2|none|1|\\x00ff\n",
-            "HINT:  The dialect is SQLite's");
+            "the dialect here is SQLite's");
   }
 
   @Test

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
@@ -216,6 +217,30 @@ class PgjdbcTest {
     assertState(state, () -> sql.execute(statement));
 
     assertThat(db.isValid(60)).isTrue();
+  }
+
+  @Test
+  void aSerialKeyNumbersItsRowsAndAnyOtherSerialIsRefused() throws SQLException {
+    assertState("0A000", () -> sql.execute("CREATE TABLE child (n BIGSERIAL, PRIMARY KEY (n))"));
+    assertState("0A000", () -> sql.execute("ALTER TABLE t ADD COLUMN n serial"));
+    sql.execute("CREATE TABLE child (serial TEXT, id SERIAL NOT NULL PRIMARY KEY)");
+    String insert = "INSERT INTO child (serial) VALUES ('a'), ('b') RETURNING id";
+    assertThat(values(insert)).containsExactly(1L, 2L);
+    sql.execute("DELETE FROM child");
+    assertThat(values(insert)).containsExactly(3L, 4L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT version()",
+        "select pg_catalog.version()",
+        "SELECT t.oid, t.typname FROM pg_type AS t",
+        "SELECT current_schema",
+        "SELECT 1 FROM information_schema.tables"
+      })
+  void anOrmsFirstStatementSaysWhatWorksInstead(String first) {
+    assertThatThrownBy(() -> sql.execute(first)).hasMessageContainingAll("SQLite's", "Hrana");
   }
 
   @Test

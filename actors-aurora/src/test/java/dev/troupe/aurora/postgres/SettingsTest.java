@@ -82,6 +82,29 @@ class SettingsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          standard_conforming_strings | ON        | on
+          standard_conforming_strings | TRUE      | on
+          client_min_messages         | WARNING   | warning
+          IntervalStyle               | ISO_8601  | iso_8601
+          DateStyle                   | iso, dmy  | ISO, DMY
+          TimeZone                    | utc       | UTC
+          statement_timeout           | 120000    | 2min
+          """)
+  void aSettingIsReportedAsPostgresSpellsIt(String name, String sent, String reported)
+      throws SQLException {
+    try (Connection db = connect(port, "db");
+        Statement sql = db.createStatement()) {
+      sql.execute("SET " + name + " = " + sent);
+      assertThat(value(sql, "SHOW " + name)).isEqualTo(reported);
+      assertThat(db.unwrap(PGConnection.class).getParameterStatus(name)).isIn(reported, null);
+    }
+  }
+
   @Test
   void setActsOrFails() throws SQLException {
     try (Connection db = connect(port, "db");

@@ -61,9 +61,9 @@ class ValuesTest {
         """
         RESET ALL; DROP TABLE IF EXISTS t;
         CREATE TABLE t (id INT, day DATE, at TIMESTAMP, ok BOOLEAN, b BINARY(16), v, UNIQUE (id, day));
-        INSERT INTO t VALUES (1, '2024-01-02 +01', '2024-01-02 03:04:05+01', 'true', x'00ff', 7),
+        INSERT INTO t VALUES (1, '2024-01-02 +01' || '', '2024-01-02 03:04:05+01' || '', 'true' || '', x'00ff', 7),
           (2, '2024-01-02', '2024-01-02 03:04:05+01:00', 1, NULL, '7'),
-          (3, '2024-01-03 +01', '2024-01-02 03:04:05.5+01', 'false', NULL, x'00')
+          (3, '2024-01-03 +01' || '', '2024-01-02 03:04:05.5+01' || '', 'false' || '', NULL, x'00')
         """);
   }
 
@@ -188,16 +188,45 @@ class ValuesTest {
         "v BETWEEN -1.5 AND ? AND v >= ?",
         "? <= v AND id < 3",
         "CASE WHEN id THEN v END = ?",
-        "json_array(iif(id < 3, v, 0)) ->> 0 = ?",
+        "json_array(iif(id < 3, v, NULL)) ->> 0 = ?",
         "v COLLATE NOCASE = ?"
       })
   void aStringWithoutATypeNeverEqualsANumber(String condition) throws SQLException {
     String delete = "DELETE FROM t WHERE " + condition + " RETURNING id";
     Object[] sevens = condition.chars().filter(c -> c == '?').mapToObj(c -> "7").toArray();
     assertState("0A000", () -> run(delete, sevens));
-    run("UPDATE t SET v = 6 WHERE id = 1");
+    run("UPDATE t SET v = NULL WHERE id = 1");
 
     assertThat(run(delete, sevens)).containsExactly(2L);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          at  | 2024-03-01 10:00:00 +0100         | '2024-03-01 10:00:00+01:00'
+          at  | 2024-03-01 10:00:00 +0100 CET     | '2024-03-01 10:00:00+01:00'
+          at  | 2024-03-01 10:00:00 UTC           | '2024-03-01 10:00:00+00:00'
+          at  | 2024-07-01 10:00:00 Europe/Berlin | '2024-07-01 10:00:00+02:00'
+          day | 2024-03-02T00:00:00.000+01:00     | '2024-03-02'
+          id  | t                                 | 1
+          ok  | f                                 | 0
+          b   | \\x00ff                           | X'00FF'
+          b   | a\\000                            | X'6100'
+          """)
+  void aParameterAndALiteralAreReadByTheirColumn(String column, String sent, String stored)
+      throws SQLException {
+    String insert = "INSERT INTO t (%1$s) VALUES (?) RETURNING quote(%1$s)".formatted(column);
+    assertThat(run(insert, sent)).containsExactly(stored);
+    assertThat(run(insert.replace("?", "'" + sent + "'"))).containsExactly(stored);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"id, '', 22P02", "ok, maybe, 22P02", "at, soon, 22007", "day, 2023-02-29, 22007"})
+  void aValueThatItsColumnCannotReadIsRefused(String column, String sent, String state) {
+    assertState(state, () -> run("DELETE FROM t WHERE " + column + " <> ?", sent));
   }
 
   @Test

@@ -1,0 +1,43 @@
+package dev.troupe.aurora.postgres;
+
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The value of a parameter or a literal, as {@link Binding} puts it into its statement.
+ *
+ * @param forms the one to store, and then others under which rows may have the same value
+ * @param remedy the cast for its other reading, if it needs one outside comparisons; else empty
+ * @param either its two readings for a value without a type; mostly null
+ * @param time how it is compared if it is a timestamp; else null
+ */
+record Argument(List<Object> forms, String remedy, Either either, Time time) {
+  record Either(String text, Object number) {}
+
+  record Time(String text, String collation) {}
+
+  static Argument of(Object value) {
+    return ofForms(Collections.singletonList(value));
+  }
+
+  static Argument ofForms(List<Object> forms) {
+    return new Argument(forms, "", null, null);
+  }
+
+  Object value() {
+    return forms.get(0);
+  }
+
+  /** Whether it needs no change of the statement. */
+  boolean isPlain() {
+    return forms.size() == 1 && remedy.isEmpty() && either == null && time == null;
+  }
+
+  /** The error for a place where its readings differ, and no row tells which one is meant. */
+  PgError ambiguous(String name) {
+    return new PgError(
+        "42P18",
+        "%1$s has no type, and its value can be read in two ways; CAST it, as CAST(%1$s AS TEXT) or %2$s"
+            .formatted(name, remedy.formatted(name)));
+  }
+}

@@ -1,0 +1,216 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.types.Signature;
+import dev.troupe.aurora.types.SqlType;
+import dev.troupe.aurora.types.TimeCollation;
+import dev.troupe.aurora.types.Trait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads a text by the type that statement and schema give its place. */
+record Reading(Signature.Parameter place, TypeSettings settings) {
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?(([0-9]++\\.?+[0-9]*+|\\.[0-9]++)([eE][-+]?[0-9]++)?|Infinity|NaN)");
+
+  /** A number as programs print it. Other texts, such as 007, are strings. */
+  static final Pattern PRINTED_NUMBER =
+      Pattern.compile("-?((0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][-+]?[0-9]{1,3})?|Infinity)");
+
+  static final Pattern TRUTH = Pattern.compile("t|f|true|false|TRUE|FALSE");
+
+  /** The input of bytea: hexadecimal, or with at least one byte in octal. */
+  static final Pattern BYTES =
+      Pattern.compile("(?s)\\\\x\\p{XDigit}*+|(?:[^\\\\]++|\\\\\\\\)*+\\\\[0-3][0-7]{2}.*");
+
+  /** The start of a timestamp. */
+  static final Pattern MOMENT = Pattern.compile("(?s)\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d.*");
+
+  /** A parameter for which the client has declared no type. */
+  Argument untyped(String text) {
+    SqlType type = place.type();
+    Argument typed = typed(text).orElseGet(() -> unreadable(text));
+    boolean truth = text.length() <= "false".length() && TRUTH.matcher(text).matches();
+    // A column's affinity converts a number, but no truth value.
+    boolean open =
+        type == SqlType.ANY || (truth && type == SqlType.NONE && place.has(Trait.STORED));
+    if (settings.style() == TypeSettings.Style.JDBC && typed.isPlain() && Temporals.hasZone(text)) {
+      return Argument.ofForms(Temporals.forms(text, Parameters.UNSPECIFIED));
+    }
+    if (mayBeBytes(text)) {
+      return textOrBytes(text);
+    } else if (!open && !place.has(Trait.MEETS_UNTYPED) && !type.isTemporal()) {
+      return typed;
+    }
+
+    Object number = typed.value() instanceof Number known ? known : truth ? truth(text) : null;
+    number = number == null && PRINTED_NUMBER.matcher(text).matches() ? number(text) : number;
+    String remedy = !open ? "" : truth ? "%s::boolean" : "CAST(%s AS NUMERIC)";
+    return number == null
+        ? typed
+        : new Argument(typed.forms(), remedy, new Argument.Either(text, number), null);
+  }
+
+  /** A quoted literal. As in SQLite, it stays text unless the type of its place reads it. */
+  Argument literal(String text) {
+    boolean typed =
+        place.has(Trait.STORED, Trait.COMPARED, Trait.MOMENT) || place.type() == SqlType.BOOLEAN;
+    boolean mayStayText = place.type().isTemporal() || place.has(Trait.MEETS_UNTYPED);
+    if (place.has(Trait.STORED, Trait.COMPARED) && mayBeBytes(text)) {
+      return textOrBytes(text);
+    } else if (!typed || (mayStayText && NUMBER.matcher(text).matches())) {
+      return Argument.of(text);
+    }
+    return typed(text)
+        .orElseGet(
+            () ->
+                isTime() && MOMENT.matcher(text).matches() ? unreadable(text) : Argument.of(text));
+  }
+
+  /** A value that the client has declared as text or as a time. */
+  Argument declared(String text, int oid) {
+    if (!Parameters.isTemporal(oid)) {
+      boolean zoned = isTime() && Temporals.hasZone(Temporals.respelled(text, moment()).orElse(""));
+      return zoned ? time(text, oid).orElseThrow() : Argument.of(text);
+    }
+    return place.type().isNumber()
+        ? unreadable(text)
+        : time(text, oid).orElseGet(() -> Argument.ofForms(Temporals.forms(text, oid)));
+  }
+
+  private boolean mayBeBytes(String text) {
+    return place.type() == SqlType.ANY
+        && text.startsWith("\\x")
+        && text.length() % 2 == 0
+        && BYTES.matcher(text).matches();
+  }
+
+  private static Argument textOrBytes(String text) {
+    Object bytes = Parameters.ofText(Parameters.BYTEA, text);
+    return new Argument(List.of(text, bytes), "%s::bytea", null, null);
+  }
+
+  private Optional<Argument> typed(String text) {
+    SqlType type = place.type();
+    if (type.isNumber() || (type.isTemporal() && NUMBER.matcher(text).matches())) {
+      return number(text, type); // SQLite also keeps times as numbers.
+    } else if (isTime()) {
+      // A date function has inputs of its own, such as 'now'.
+      boolean own = !type.isTemporal() && !text.matches("(?s)\\d{4}-.*");
+      return own ? Optional.of(Argument.of(text)) : time(text, Parameters.UNSPECIFIED);
+    } else if (type == SqlType.BLOB && BYTES.matcher(text).matches()) {
+      return Optional.of(Argument.of(Parameters.ofText(Parameters.BYTEA, text)));
+    }
+    return Optional.of(Argument.of(text));
+  }
+
+  private Argument unreadable(String text) {
+    boolean mayBeText = place.has(Trait.MAY_BE_TEXT, Trait.MEETS_UNTYPED);
+    if (mayBeText && !(isTime() && MOMENT.matcher(text).matches())) {
+      return Argument.of(text);
+    }
+    throw new PgError(
+        isTime() ? "22007" : "22P02",
+        "invalid input syntax for type %s: \"%s\"; to use it as text, CAST it AS TEXT"
+            .formatted(
+                isTime()
+                    ? moment() + " (ISO 8601)"
+                    : place.type() == SqlType.BOOLEAN ? "BOOLEAN" : "NUMERIC",
+                Parameters.shown(text)));
+  }
+
+  /** Rows may have a truth value as the text that a driver has sent. */
+  private Optional<Argument> number(String text, SqlType type) {
+    String bare = text.strip();
+    if (isDigits(bare) || NUMBER.matcher(bare).matches()) {
+      // Drivers send 2.0 as 2, and a DECIMAL column stores 5.00 as 5.
+      boolean fraction = type == SqlType.REAL && place.has(Trait.DIVIDES);
+      Object number = number(bare);
+      return Optional.of(Argument.of(fraction ? (Object) ((Number) number).doubleValue() : number));
+    }
+    boolean truth =
+        TRUTH.matcher(bare).matches()
+            || (type == SqlType.BOOLEAN && bare.matches("(?i)t|true|y|yes|on|f|false|n|no|off"));
+    return truth ? Optional.of(Argument.ofForms(List.of(truth(bare), text))) : Optional.empty();
+  }
+
+  /** The usual case, which is not worth a regular expression. */
+  private static boolean isDigits(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return !text.isEmpty();
+  }
+
+  static Object number(String text) {
+    try {
+      return Long.valueOf(text);
+    } catch (NumberFormatException notWhole) {
+      return Parameters.ofText(Parameters.FLOAT8, text);
+    }
+  }
+
+  private static Object truth(String text) {
+    return Parameters.ofText(Parameters.BOOL, text);
+  }
+
+  private boolean isTime() {
+    return place.type().isTemporal() || (place.has(Trait.MOMENT) && !place.type().isNumber());
+  }
+
+  private SqlType moment() {
+    return place.type().isTemporal() ? place.type() : SqlType.TIMESTAMP;
+  }
+
+  private Optional<Argument> time(String sent, int oid) {
+    return Temporals.respelled(sent, moment()).map(text -> time(text, sent, oid));
+  }
+
+  private Argument time(String text, String sent, int oid) {
+    SqlType type = place.type();
+    boolean dropsZone =
+        oid == Parameters.UNSPECIFIED
+            && settings.postgresTypes()
+            && type == SqlType.TIMESTAMP
+            && settings.storedZone() != TimeCollation.TROUPE_TIME_UTC;
+    List<Object> forms =
+        new ArrayList<>(Temporals.forms(text, dropsZone ? Parameters.TIMESTAMP : oid));
+    if (!forms.contains(sent)) {
+      forms.add(sent);
+    }
+    Matcher form = TimeCollation.FORM.matcher(text);
+    if (!form.matches() || form.group("date") == null || form.group("time") == null) {
+      return Argument.ofForms(forms);
+    }
+    String compared = (String) Temporals.forms(text, oid).get(0);
+    boolean zoned = Temporals.hasZone(compared);
+    if (type == SqlType.DATE && zoned && form.group("time").matches("[0:.]*")) {
+      forms.add(0, form.group("date")); // Most languages have a day only as its local midnight.
+    }
+    boolean byTime = type.isTemporal() || (zoned && isTime() && place.has(Trait.COMPARED));
+    TimeCollation collation = dropsZone && zoned ? settings.storedZone() : collation(zoned, oid);
+    return new Argument(
+        forms, "", null, byTime ? new Argument.Time(compared, collation.clause()) : null);
+  }
+
+  /** PostgreSQL reads a time without a zone in the session's. */
+  private TimeCollation collation(boolean zoned, int oid) {
+    SqlType type = place.type();
+    if (!zoned) {
+      boolean utc =
+          (settings.postgresTypes() && type != SqlType.DATE)
+              || (type == SqlType.TIMESTAMPTZ && !settings.hasOwnZone());
+      return utc ? TimeCollation.TROUPE_TIME_UTC : TimeCollation.TROUPE_TIME_LOCAL;
+    } else if (type == SqlType.TIMESTAMPTZ
+        || place.has(Trait.MEETS_UTC)
+        || (oid == Parameters.TIMESTAMPTZ && !settings.hasOwnZone())) {
+      return TimeCollation.TROUPE_TIME_UTC;
+    }
+    boolean isDay = type == SqlType.DATE && settings.storedZone() == TimeCollation.TROUPE_TIME_UTC;
+    return isDay ? TimeCollation.TROUPE_TIME_LOCAL : settings.storedZone();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.engine.Tokens;
+import java.util.List;
+
+/** Makes a SERIAL primary key SQLite's AUTOINCREMENT. Any other SERIAL would stay NULL. */
+final class Serials {
+  private static final String TYPE = "(SMALL|BIG)?SERIAL|SERIAL[248]";
+  private static final String TABLE = "CREATE (TEMP |TEMPORARY )?TABLE .*|ALTER TABLE .*";
+
+  private Serials() {}
+
+  static String translated(String sql) {
+    Tokens first = new Tokens(sql);
+    if (!first.takeAny("CREATE", "ALTER")) {
+      return sql;
+    }
+    TokenEditor tokens = new TokenEditor(sql);
+    if (String.join(" ", tokens.keyword(0), tokens.keyword(1), tokens.keyword(2), "")
+        .matches(TABLE)) {
+      columns(tokens).forEach(name -> column(tokens, name));
+    }
+    return tokens.edited();
+  }
+
+  /** The tokens that name new columns. */
+  private static List<Integer> columns(TokenEditor tokens) {
+    for (int at = 0; at < tokens.size() && !tokens.keyword(at).equals("AS"); at++) {
+      if (tokens.text(at).equals("(")) {
+        return tokens.elements(at);
+      } else if (tokens.keyword(at).equals("ADD")) {
+        return List.of(tokens.keyword(at + 1).equals("COLUMN") ? at + 2 : at + 1);
+      }
+    }
+    return List.of();
+  }
+
+  private static void column(TokenEditor tokens, int name) {
+    if (!tokens.keyword(name + 1).matches(TYPE) || tokens.keyword(name).equals("CONSTRAINT")) {
+      return;
+    }
+    for (int at = name + 2; !tokens.text(at).matches("|[,)]"); at = tokens.behind(at)) {
+      if (tokens.keyword(at).equals("PRIMARY")) {
+        tokens.replace(name + 1, name + 1, "INTEGER");
+        tokens.replace(at + 1, at + 1, "KEY AUTOINCREMENT");
+        return;
+      }
+    }
+    throw new PgError(
+        "0A000",
+        "SQLite numbers only a table's primary key; write %s SERIAL PRIMARY KEY, or INTEGER"
+            .formatted(tokens.text(name)));
+  }
+}

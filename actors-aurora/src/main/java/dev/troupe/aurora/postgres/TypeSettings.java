@@ -1,0 +1,38 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.types.TimeCollation;
+
+/**
+ * A session's settings for types.
+ *
+ * @param dates the value of {@code postgres_types}
+ * @param storedZone the collation for a time with a zone and a stored one without
+ * @param hasOwnZone whether the client has named a zone other than UTC
+ */
+record TypeSettings(Style style, String dates, TimeCollation storedZone, boolean hasOwnZone) {
+  static final TypeSettings PRINTED =
+      new TypeSettings(Style.PRINTED, "off", TimeCollation.TROUPE_TIME_UTC, false);
+
+  /** The values of {@code type_style}. */
+  enum Style {
+    PLAIN,
+    /** Every parameter that is a number or a truth value is described as numeric. */
+    NUMERIC,
+    /** Parameters and results without a type are described as JSON, which tells 7 from "7". */
+    JSON,
+    /** Strings are declared, so an undeclared parameter may be a date anywhere. */
+    JDBC,
+    /** Results are only printed, so none is refused. */
+    PRINTED
+  }
+
+  /** Whether dates, times and UUIDs have PostgreSQL's types, as parameters and as results. */
+  boolean postgresTypes() {
+    return dates.equals("on");
+  }
+
+  /** Whether results that are dates or timestamps have their types. */
+  boolean sendsDates(boolean askedAhead) {
+    return dates.equals("dates") || (askedAhead && dates.equals("auto"));
+  }
+}

@@ -1,0 +1,23 @@
+package dev.troupe.aurora.types;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** A fact about a parameter's uses beside its type. Nodes exchange the names. */
+@InternalApi
+public enum Trait {
+  STORED,
+  COMPARED,
+  /** It is compared with a value whose type only the row shows. */
+  MEETS_UNTYPED,
+  /** It is compared with a time that SQLite's clock writes, in UTC. */
+  MEETS_UTC,
+  /** A date function reads it, or it is compared with the result of one. */
+  MOMENT,
+  /** Some use takes any text, so a text that its type cannot read is no mistake. */
+  MAY_BE_TEXT,
+  /** It is a bound or an operand, which may be a fraction even among whole numbers. */
+  FRACTION,
+  /** It meets a decimal column with more digits than a double has. */
+  WIDE,
+  DIVIDES
+}
