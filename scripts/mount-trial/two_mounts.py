@@ -94,9 +94,19 @@ class TwoMounts(unittest.TestCase):
             self.assertEqual(subprocess.call([self.b / "program"]), status)
 
     def test_what_is_not_supported_has_its_errno(self):
-        self.assertEqual(errno_of(os.mkfifo, self.a / "fifo"), errno.EPERM)
-        self.assertEqual(errno_of(os.setxattr, self.a, "user.x", b"1"), errno.EOPNOTSUPP)
-        self.assertEqual(errno_of(os.mkdir, bytes(self.a) + b"/\xff"), errno.EILSEQ)
+        self.assertEqual(errno_of(os.setxattr, self.a, "system.x", b"1"), errno.EOPNOTSUPP)
+
+    def test_the_other_mount_sees_what_a_home_folder_has(self):
+        name = os.fsdecode(b"caf\xe9")
+        os.mkfifo(self.a / "fifo")
+        with open(self.a / name, "wb", 0) as sparse:
+            os.pwrite(sparse.fileno(), b"x", 1 << 30)
+        os.setxattr(self.a / name, "user.x", b"1")
+        self.assertTrue((self.b / "fifo").is_fifo())
+        self.assertEqual(os.getxattr(self.b / name, "user.x"), b"1")
+        with open(self.b / name, "rb") as sparse:
+            self.assertEqual(os.lseek(sparse.fileno(), 0, os.SEEK_DATA), 1 << 30)
+            self.assertEqual(os.fstat(sparse.fileno()).st_blocks, 1)
 
     def test_the_volume_tells_its_room(self):
         room = os.statvfs(self.a)

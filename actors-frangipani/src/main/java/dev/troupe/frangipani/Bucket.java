@@ -1,7 +1,5 @@
 package dev.troupe.frangipani;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.petal.Blocks;
 import java.io.DataInputStream;
@@ -18,6 +16,9 @@ final class Bucket extends Metadata {
   private List<DirectoryEntry> entries = new ArrayList<>();
   private int bytes = 1 + Long.BYTES;
 
+  /** How many entries need the later format. */
+  private int extended;
+
   Bucket(long block) {
     super(block);
   }
@@ -33,17 +34,27 @@ final class Bucket extends Metadata {
   }
 
   void add(DirectoryEntry entry) {
-    bytes += ENTRY_BYTES + entry.name().getBytes(UTF_8).length;
+    bytes += ENTRY_BYTES + NameBytes.encode(entry.name()).length;
     if (bytes > Blocks.SIZE) {
       throw Reason.NO_SPACE.at(
           entry.name(), "too many long names of the directory have the same hash");
     }
     entries.add(-search(entry.name()) - 1, entry);
+    extended += countExtended(entry);
   }
 
   void remove(String name) {
-    entries.remove(search(name));
-    bytes -= ENTRY_BYTES + name.getBytes(UTF_8).length;
+    extended -= countExtended(entries.remove(search(name)));
+    bytes -= ENTRY_BYTES + NameBytes.encode(name).length;
+  }
+
+  private static int countExtended(DirectoryEntry entry) {
+    return entry.kind().isSpecial() || NameBytes.hasEscapes(entry.name()) ? 1 : 0;
+  }
+
+  @Override
+  int format() {
+    return extended > 0 ? EXTENDED : PLAIN;
   }
 
   private int search(String name) {
@@ -58,13 +69,14 @@ final class Bucket extends Metadata {
     Bucket copy = new Bucket(block);
     copy.entries = new ArrayList<>(entries);
     copy.bytes = bytes;
+    copy.extended = extended;
     return copy;
   }
 
   @Override
   void write(DataOutputStream out) throws IOException {
     for (DirectoryEntry entry : entries) {
-      byte[] name = entry.name().getBytes(UTF_8);
+      byte[] name = NameBytes.encode(entry.name());
       out.writeByte(name.length);
       out.write(name);
       out.writeInt((int) entry.inode());
@@ -78,7 +90,7 @@ final class Bucket extends Metadata {
     for (String last = ""; in.available() > 0; ) {
       DirectoryEntry entry =
           new DirectoryEntry(
-              new String(in.readNBytes(in.readUnsignedByte()), UTF_8),
+              NameBytes.decode(in.readNBytes(in.readUnsignedByte())),
               in.readInt(),
               FileKind.of(in.readByte()));
       if (entry.name().compareTo(last) <= 0
@@ -87,6 +99,7 @@ final class Bucket extends Metadata {
         throw new IOException("its entry " + entry.name() + " makes no sense");
       }
       entries.add(entry);
+      extended += countExtended(entry);
       last = entry.name();
     }
   }

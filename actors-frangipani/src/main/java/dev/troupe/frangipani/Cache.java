@@ -32,7 +32,8 @@ final class Cache {
    *
    * @param logged the data of the files that have a cut
    * @param ordered the data of the other files
-   * @param undo removes those ordered bytes that are beyond the old end of their file
+   * @param undo removes those ordered bytes that are beyond the old end of their file, or in its
+   *     old holes
    * @param intents the room after the files that have grown, and in the free inodes
    */
   record Dirty(
@@ -186,7 +187,7 @@ final class Cache {
       observe(metadata.version);
     }
     if (content instanceof Inode inode && slot.covered.stored == null) {
-      slot.covered.stored = new StoredLength(inode.dataBytes());
+      slot.covered.stored = new StoredLength(inode);
     }
   }
 
@@ -327,7 +328,10 @@ final class Cache {
         all.metadata().add(new Put(slot.block, ((Metadata) slot.content).encode()));
       }
     }
+    all.ordered()
+        .forEach(put -> covered(put.block()).stored.undoOf(put).ifPresent(all.undo()::add));
     for (Covered file : files) {
+      file.stored.onTaken((Inode) file.slots.get(file.lock).content);
       long inode = Layout.inodeOf(file.lock);
       long end = dataEnds.getOrDefault(file.lock, 0L);
       Optional<Cut> cut = file.stored.takeCut(inode);

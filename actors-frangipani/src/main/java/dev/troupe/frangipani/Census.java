@@ -25,6 +25,10 @@ final class Census {
   /** By inode, where its last committed byte ends. */
   final SortedMap<Long, Long> dataEnds = new TreeMap<>();
 
+  /** By inode, what is left of holes in which Petal has bytes. */
+  final SortedMap<Long, Holes> trueHoles = new TreeMap<>();
+
+  Inode formatMark = new Inode(FormatMark.BLOCK);
   final Set<Long> orphans = new HashSet<>();
   long highestVersion;
   long blocks;
@@ -37,23 +41,57 @@ final class Census {
   /** Each page is a call of its own, with its own time limit. */
   static CompletionStage<Census> of(FrangipaniClient snapshot, LongConsumer progress) {
     Census census = new Census();
-    return census.readFrom(Optional.empty(), snapshot, progress).thenApply(all -> census);
+    return census
+        .scan(Optional.empty(), snapshot, census::readPage, progress)
+        .thenCompose(
+            read ->
+                census.inodes.values().stream().allMatch(inode -> inode.holes.isEmpty())
+                    ? CompletableFuture.completedFuture(null)
+                    : census.scan(Optional.empty(), snapshot, census::checkHoles, progress))
+        .thenApply(all -> census);
   }
 
-  private CompletionStage<Void> readFrom(
-      Optional<KeyRange> cursor, FrangipaniClient snapshot, LongConsumer progress) {
+  private interface Pass {
+    void page(SnapshotMount mount, Optional<KeyRange> cursor, Call<Optional<KeyRange>> call);
+  }
+
+  private CompletionStage<Void> scan(
+      Optional<KeyRange> cursor, FrangipaniClient snapshot, Pass pass, LongConsumer progress) {
     return snapshot
         .<Optional<KeyRange>>call(
             "fsck",
             (mount, call) ->
-                mount.whenUsable(call, () -> readPage((SnapshotMount) mount, cursor, call)))
+                mount.whenUsable(call, () -> pass.page((SnapshotMount) mount, cursor, call)))
         .thenCompose(
             next -> {
               progress.accept(blocks);
               return next.isEmpty()
                   ? CompletableFuture.completedFuture(null)
-                  : readFrom(next, snapshot, progress);
+                  : scan(next, snapshot, pass, progress);
             });
+  }
+
+  /** A second pass, since a file's blocks may come before its inode. */
+  private void checkHoles(
+      SnapshotMount mount, Optional<KeyRange> cursor, Call<Optional<KeyRange>> call) {
+    mount.petal.scan(
+        cursor,
+        (versions, next) -> {
+          for (Version version : versions) {
+            long block = version.key().block();
+            Inode file = inodes.get(Layout.inodeOf(block));
+            if (file != null
+                && Layout.regionOf(block) == Layout.Region.DATA
+                && file.holes.contains(Layout.offsetOf(block))
+                && mount.hasBytes(block, version.length())) {
+              int index = Holes.blockAt(Layout.offsetOf(block));
+              trueHoles.put(
+                  file.number(),
+                  trueHoles.getOrDefault(file.number(), file.holes).without(index, index + 1));
+            }
+          }
+          call.succeed(next);
+        });
   }
 
   private void readPage(
@@ -101,7 +139,9 @@ final class Census {
 
   private void add(Metadata metadata) {
     highestVersion = Math.max(highestVersion, metadata.version);
-    if (metadata instanceof Inode inode && !inode.isFree()) {
+    if (metadata.block == FormatMark.BLOCK) {
+      formatMark = (Inode) metadata;
+    } else if (metadata instanceof Inode inode && !inode.isFree()) {
       inodes.put(inode.number(), inode);
     } else if (metadata instanceof Bucket bucket) {
       buckets.put(bucket.block, bucket);

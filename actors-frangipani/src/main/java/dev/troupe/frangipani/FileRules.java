@@ -32,6 +32,8 @@ final class FileRules {
     Inode file = place.existing();
     if (file.kind == FileKind.SYMLINK || (file.isDirectory() && writes)) {
       throw (file.isDirectory() ? Reason.IS_DIRECTORY : Reason.LOOP).at(path);
+    } else if (file.kind.isSpecial()) {
+      throw Reason.INVALID.at(path, "a FIFO, socket or device has no stored bytes");
     }
     tx.require(
         file, (writes ? Inode.WRITE : 0) | (flags.contains(OpenFlag.READ) ? Inode.READ : 0), path);
@@ -96,7 +98,12 @@ final class FileRules {
           replacesAll ? Page.hole() : tx.page(block),
           page -> page.write(from, count, source, fillsUp));
     }
-    resize(tx, file, Math.max(file.size, end));
+    Holes before = file.holes.with(Holes.blockFrom(file.size), Holes.blockAt(position));
+    modify(
+        tx,
+        file,
+        Math.max(file.size, end),
+        before.without(Holes.blockAt(position), Holes.blockFrom(end)));
     return end;
   }
 
@@ -116,8 +123,16 @@ final class FileRules {
     if (size < file.size) {
       tx.truncate(file, size);
     }
+    int was = Holes.blockFrom(file.size);
+    int is = Holes.blockFrom(size);
+    modify(tx, file, size, is < was ? file.holes.without(is, was) : file.holes.with(was, is));
+  }
+
+  private static void modify(Transaction tx, Inode file, long size, Holes holes) {
     Inode edited = tx.edit(file);
     edited.size = size;
+    edited.holes = holes;
+    edited.xattrs = edited.xattrs.withoutCapabilities();
     edited.touch(tx.now());
   }
 
@@ -162,7 +177,7 @@ final class FileRules {
     }
   }
 
-  private static Inode accessed(Transaction tx, OpenFile open, Mode intent, long position) {
+  static Inode accessed(Transaction tx, OpenFile open, Mode intent, long position) {
     Inode file = tx.inode(open, intent);
     if (file.isDirectory()) {
       throw Reason.IS_DIRECTORY.at(open.path);
@@ -174,13 +189,13 @@ final class FileRules {
     return file;
   }
 
-  private static void requireFit(OpenFile open, long end) {
+  static void requireFit(OpenFile open, long end) {
     if (end < 0 || end > Layout.MAX_FILE_BYTES) {
       throw Reason.TOO_LARGE.at(open.path);
     }
   }
 
-  private static long nextBlock(long at) {
+  static long nextBlock(long at) {
     return (at / Blocks.SIZE + 1) * Blocks.SIZE;
   }
 }

@@ -9,6 +9,8 @@ import java.time.Instant;
  * @param links 1 for a directory
  * @param size bytes; for a directory its entries
  * @param mode the twelve permission bits of Unix. A workstation acts as the owner of every file
+ * @param device the number of a device, in the 32 bits of Linux; else 0
+ * @param allocated the size without the holes
  */
 public record FileStatus(
     long inode,
@@ -22,4 +24,37 @@ public record FileStatus(
     Instant created,
     Instant modified,
     Instant accessed,
-    Instant changed) {}
+    Instant changed,
+    int device,
+    long allocated) {
+  /** Describes a file that is no device and has no holes. */
+  public FileStatus(
+      long inode,
+      long generation,
+      FileKind kind,
+      int links,
+      long size,
+      int mode,
+      int uid,
+      int gid,
+      Instant created,
+      Instant modified,
+      Instant accessed,
+      Instant changed) {
+    this(
+        inode,
+        generation,
+        kind,
+        links,
+        size,
+        mode,
+        uid,
+        gid,
+        created,
+        modified,
+        accessed,
+        changed,
+        0,
+        size);
+  }
+}

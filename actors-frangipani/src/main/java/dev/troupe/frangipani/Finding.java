@@ -29,7 +29,9 @@ public record Finding(Kind kind, String where, String what) {
     /** An inode's count of links is not the number of its names. It is set. */
     WRONG_LINKS,
     /** A deleted file that no workstation is going to free. It is freed. */
-    FORGOTTEN_ORPHAN
+    FORGOTTEN_ORPHAN,
+    /** Petal has bytes where an inode tells of a hole. They count as data again. */
+    WRONG_HOLES
   }
 
   @Override

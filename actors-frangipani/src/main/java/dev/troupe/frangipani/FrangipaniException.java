@@ -15,8 +15,7 @@ public final class FrangipaniException extends RuntimeException {
     NOT_EMPTY("Directory not empty"),
     NOT_LINK("Not a symbolic link"),
     LOOP("Too many levels of symbolic links"),
-    NAME_TOO_LONG(
-        "File name too long: a name has 255 bytes of UTF-8 at most, a path 4096 characters"),
+    NAME_TOO_LONG("File name too long: a name has 255 bytes at most, a path 4096 characters"),
     INVALID("Invalid argument"),
     DENIED("Permission denied"),
     TOO_LARGE("File too large: a file has 16 TiB at most"),

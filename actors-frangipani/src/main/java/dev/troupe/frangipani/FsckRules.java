@@ -30,6 +30,7 @@ final class FsckRules {
 
   /** In the order of their kinds, which is the order in which to repair them. */
   static List<Problem> check(Census disk) {
+    FormatMark.requireKnown(disk.formatMark);
     FsckRules rules = new FsckRules(disk);
     rules.walk(disk.inodes.get(Layout.ROOT));
     rules.findUnreachable();
@@ -37,6 +38,7 @@ final class FsckRules {
     disk.inodes.values().forEach(rules::checkInode);
     disk.segments.values().forEach(segment -> segment.taken().forEach(rules::checkTaken));
     disk.dataEnds.forEach(rules::checkData);
+    disk.trueHoles.forEach(rules::reportHoles);
     rules.problems.sort(Comparator.comparing(problem -> problem.finding().kind()));
     return rules.problems;
   }
@@ -182,6 +184,14 @@ final class FsckRules {
           "it has " + size + " bytes, and Petal has some up to " + end,
           Repairs.cutStrayBytes(number));
     }
+  }
+
+  private void reportHoles(long number, Holes left) {
+    report(
+        Finding.Kind.WRONG_HOLES,
+        number,
+        "Petal has bytes in one of its holes",
+        Repairs.ifUnchanged(disk.inodes.get(number), (tx, edited) -> edited.holes = left));
   }
 
   private void report(Finding.Kind kind, long inode, String what, Consumer<Transaction> repair) {

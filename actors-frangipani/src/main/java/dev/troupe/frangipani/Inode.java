@@ -1,6 +1,7 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.petal.Blocks;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -8,11 +9,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A file, a directory or a symbolic link; or a free inode, which keeps only its version. */
+/** A file of any kind; or a free inode, which keeps only its version. */
 final class Inode extends Metadata {
   static final int READ = 0400;
   static final int WRITE = 0200;
   static final int SEARCH = 0100;
+
+  private static final int DEVICE = 'n';
+  private static final int XATTRS = 'x';
+  private static final int HOLES = 'h';
 
   /** An advisory lock. It ends with its lease, so a dead workstation need not remove it. */
   record Range(long lease, long holder, long from, long to, boolean shared) {}
@@ -33,6 +38,9 @@ final class Inode extends Metadata {
   Instant changed = Instant.EPOCH;
   String target = "";
   List<Range> ranges = List.of();
+  int device;
+  Xattrs xattrs = Xattrs.NONE;
+  Holes holes = Holes.NONE;
 
   Inode(long block) {
     super(block);
@@ -92,7 +100,15 @@ final class Inode extends Metadata {
         created,
         modified,
         accessed,
-        changed);
+        changed,
+        device,
+        size - holes.bytesBefore(size));
+  }
+
+  @Override
+  int format() {
+    boolean special = !isFree() && kind.isSpecial();
+    return special || !xattrs.isEmpty() || NameBytes.hasEscapes(target) ? EXTENDED : PLAIN;
   }
 
   @Override
@@ -109,6 +125,9 @@ final class Inode extends Metadata {
     copy.changed = changed;
     copy.target = target;
     copy.ranges = ranges;
+    copy.device = device;
+    copy.xattrs = xattrs;
+    copy.holes = holes;
     return copy;
   }
 
@@ -137,6 +156,26 @@ final class Inode extends Metadata {
       out.writeLong(range.from());
       out.writeLong(range.to());
       out.writeBoolean(range.shared());
+    }
+    writeOptional(out);
+  }
+
+  /**
+   * Holes need no later format. An older workstation reads past them, and drops them when it
+   * changes the file, as it must.
+   */
+  private void writeOptional(DataOutputStream out) throws IOException {
+    if (device != 0) {
+      out.writeByte(DEVICE);
+      out.writeInt(device);
+    }
+    if (!xattrs.isEmpty()) {
+      out.writeByte(XATTRS);
+      xattrs.write(out);
+    }
+    if (!holes.isEmpty() && out.size() + holes.storedBytes() < Blocks.SIZE) {
+      out.writeByte(HOLES);
+      holes.write(out);
     }
   }
 
@@ -167,6 +206,14 @@ final class Inode extends Metadata {
     if (dataBytes() < 0 || size > Layout.MAX_FILE_BYTES || isDirectory() != (buckets > 0)) {
       throw new IOException("its size makes no sense");
     }
+    while (in.available() > 0) {
+      switch (in.readByte()) {
+        case DEVICE -> device = in.readInt();
+        case XATTRS -> xattrs = Xattrs.read(in);
+        case HOLES -> holes = Holes.read(in, dataBytes());
+        default -> throw new IOException("it has an unknown part");
+      }
+    }
   }
 
   private static Instant time(DataInputStream in) throws IOException {
@@ -175,6 +222,11 @@ final class Inode extends Metadata {
 
   @Override
   public int weight() {
-    return 200 + 3 * target.length() + 56 * ranges.size();
+    return 200
+        + 3 * target.length()
+        + 56 * ranges.size()
+        + 160 * xattrs.byName().size()
+        + xattrs.storedBytes()
+        + holes.storedBytes();
   }
 }

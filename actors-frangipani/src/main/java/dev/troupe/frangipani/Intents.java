@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.petal.Cut;
 import dev.troupe.frangipani.petal.Put;
 import java.util.LinkedHashMap;
@@ -25,7 +26,9 @@ final class Intents {
 
   private boolean covers(Cut undo) {
     Cut intent = byLock.get(Layout.lockOf(undo.block()));
-    return intent != null && undo.end() <= intent.end();
+    return intent != null
+        && undo.end() <= intent.end()
+        && intent.lengthOf(undo.block(), Blocks.SIZE) <= undo.keep();
   }
 
   /** Each begins where its file ends in Petal, so a change of the inode must end the one before. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param data the new bytes of all files if they are few, and else of those that have a cut
  * @param undo present if other bytes go to Petal before the metadata. The record then counts only
  *     once a block of its metadata is in place; until then these cuts remove what has come of them
- *     beyond the files' old ends
+ *     beyond the files' old ends and in their old holes
  */
 record LogRecord(
     long lease,

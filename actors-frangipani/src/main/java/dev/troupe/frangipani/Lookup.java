@@ -1,7 +1,5 @@
 package dev.troupe.frangipani;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
 import java.util.ArrayDeque;
@@ -126,8 +124,8 @@ record Lookup(
     }
   }
 
-  private static boolean isTooLong(String name) {
-    return 3 * name.length() > MAX_NAME_BYTES && name.getBytes(UTF_8).length > MAX_NAME_BYTES;
+  static boolean isTooLong(String name) {
+    return 3 * name.length() > MAX_NAME_BYTES && NameBytes.encode(name).length > MAX_NAME_BYTES;
   }
 
   Inode existing() {
@@ -156,8 +154,9 @@ record Lookup(
   Inode parent() {
     if (directories.isEmpty() || name.equals(".") || name.equals("..")) {
       throw Reason.INVALID.at(path, "the path does not end in a name");
-    } else if (name.indexOf('\0') >= 0 || !new String(name.getBytes(UTF_8), UTF_8).equals(name)) {
-      throw Reason.INVALID.at(path, "a name is Unicode text without NUL");
+    } else if (name.indexOf('\0') >= 0 || !NameBytes.isCanonical(name)) {
+      throw Reason.INVALID.at(
+          path, "a name has no NUL, and a lone surrogate only for a byte that is not UTF-8");
     }
     Inode parent = directories.get(directories.size() - 1);
     if (!privileged) {

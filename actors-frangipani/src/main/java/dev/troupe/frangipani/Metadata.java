@@ -14,7 +14,13 @@ import java.nio.ByteBuffer;
  * changes metadata, on its own copy.
  */
 abstract sealed class Metadata implements Content permits Inode, Bucket, Segment {
-  private static final int FORMAT = 1;
+  static final int PLAIN = 1;
+
+  /**
+   * The format of a block with a special file, extended attributes or a name that is not UTF-8. An
+   * older workstation refuses it, and goes on using all other blocks.
+   */
+  static final int EXTENDED = 2;
 
   final long block;
   long version;
@@ -25,6 +31,11 @@ abstract sealed class Metadata implements Content permits Inode, Bucket, Segment
 
   abstract Metadata copy();
 
+  /** The lowest that can hold the block. */
+  int format() {
+    return PLAIN;
+  }
+
   abstract void write(DataOutputStream out) throws IOException;
 
   abstract void read(DataInputStream in) throws IOException;
@@ -32,7 +43,7 @@ abstract sealed class Metadata implements Content permits Inode, Bucket, Segment
   final byte[] encode() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeByte(FORMAT);
+      out.writeByte(format());
       out.writeLong(version);
       write(out);
     } catch (IOException impossible) {
@@ -54,8 +65,9 @@ abstract sealed class Metadata implements Content permits Inode, Bucket, Segment
     Metadata decoded = blank(block);
     if (bytes.length > 0) {
       DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-      if (in.readByte() != FORMAT) {
-        throw new IOException("it has the unknown format " + bytes[0]);
+      int format = in.readByte();
+      if (format != PLAIN && format != EXTENDED) {
+        throw new IOException("it has the unknown format " + format);
       }
       decoded.version = in.readLong();
       decoded.read(in);

@@ -1,13 +1,12 @@
 package dev.troupe.frangipani;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.pekko.util.ByteString;
 
 /** The operations on names and attributes, each as if it were alone with the disk. */
 final class NameRules {
@@ -32,6 +31,13 @@ final class NameRules {
     create(tx, Lookup.ofName(tx, path, Mode.SHARED), FileKind.DIRECTORY, mode);
   }
 
+  static void mknod(Transaction tx, String path, FileKind kind, int mode, int device) {
+    if (!kind.isSpecial()) {
+      throw Reason.INVALID.at(path, "that is no FIFO, socket or device");
+    }
+    create(tx, Lookup.ofName(tx, path, Mode.SHARED), kind, mode).device = device;
+  }
+
   static void symlink(Transaction tx, String path, String target) {
     requireTarget(target);
     pointTo(create(tx, Lookup.ofName(tx, path, Mode.SHARED), FileKind.SYMLINK, 0777), target);
@@ -45,7 +51,7 @@ final class NameRules {
 
   static void pointTo(Inode link, String target) {
     link.target = target;
-    link.size = target.getBytes(UTF_8).length;
+    link.size = NameBytes.encode(target).length;
   }
 
   static String readLink(Transaction tx, String path) {
@@ -160,6 +166,20 @@ final class NameRules {
     edited.modified = Objects.requireNonNullElse(wanted.modified(), inode.modified);
     edited.accessed = Objects.requireNonNullElse(wanted.accessed(), inode.accessed);
     edited.created = Objects.requireNonNullElse(wanted.created(), inode.created);
+    if (!inode.isDirectory() && (wanted.uid() != null || wanted.gid() != null)) {
+      edited.xattrs = edited.xattrs.withoutCapabilities();
+    }
+  }
+
+  static void setXattr(Transaction tx, Inode inode, String name, ByteString value) {
+    tx.writer().requireRoom(name);
+    Inode edited = changed(tx, inode);
+    edited.xattrs = edited.xattrs.with(name, value);
+  }
+
+  static void removeXattr(Transaction tx, Inode inode, String name) {
+    Inode edited = changed(tx, inode);
+    edited.xattrs = edited.xattrs.without(name);
   }
 
   private static Inode changed(Transaction tx, Inode inode) {

@@ -46,6 +46,22 @@ final class Page implements Content {
     length = end;
   }
 
+  void clear(int from, int count) {
+    if (from + count >= length) {
+      shorten(from);
+    } else {
+      write(from, count, ByteBuffer.wrap(ZEROS), false);
+    }
+  }
+
+  boolean isZeroOutside(int from, int count) {
+    return isZero(0, Math.min(from, length)) && isZero(Math.min(from + count, length), length);
+  }
+
+  private boolean isZero(int from, int to) {
+    return Arrays.equals(bytes, from, to, ZEROS, from, to);
+  }
+
   void shorten(long most) {
     length = (int) Math.min(length, most);
   }

@@ -65,6 +65,9 @@ final class Reclaim implements Operation<Void> {
     locks.keySet().forEach(tx::prefetch);
     Map<Long, Content> stored = new HashMap<>();
     locks.keySet().forEach(lock -> stored.put(lock, tx.content(lock)));
+    if (lost.cache.isDirty(FormatMark.BLOCK)) {
+      FormatMark.raise(tx, Metadata.EXTENDED);
+    }
     Verdict verdict =
         ReclaimRules.decide(unwritten.running, unwritten.pending, stored, mount.clerk::isAlone);
     tx.onCommit(() -> carryOut(mount, verdict, stored, tx.version()));

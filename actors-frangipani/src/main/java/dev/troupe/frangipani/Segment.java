@@ -29,7 +29,7 @@ final class Segment extends Metadata {
   }
 
   boolean covers(long inode) {
-    return Layout.segmentOf(inode) == block;
+    return Layout.segmentOf(inode) == block && inode != FormatMark.INODE;
   }
 
   boolean isTaken(long inode) {

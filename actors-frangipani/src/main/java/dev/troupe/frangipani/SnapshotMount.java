@@ -1,5 +1,7 @@
 package dev.troupe.frangipani;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Lease;
 import dev.troupe.frangipani.lock.LockMessage;
@@ -15,6 +17,7 @@ import dev.troupe.net.NodeWorld;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,7 +29,7 @@ import java.util.function.Consumer;
 final class SnapshotMount extends Mount {
   private final Map<Long, byte[]> replayed = new HashMap<>();
   private final Map<Long, byte[]> loggedData = new HashMap<>();
-  private final Map<Long, Cut> cutsByLock = new HashMap<>();
+  private final Map<Long, List<Cut>> cutsByLock = new HashMap<>();
   private final Set<Long> orphans = new HashSet<>();
   private boolean usable;
 
@@ -64,7 +67,7 @@ final class SnapshotMount extends Mount {
   private void replay(LogRecord due) {
     due.metadata().forEach(put -> replayed.put(put.block(), put.bytes()));
     due.data().forEach(put -> loggedData.put(put.block(), put.bytes()));
-    due.cuts().forEach(cut -> cutsByLock.put(Layout.lockOf(cut.block()), cut));
+    cutsByLock.putAll(due.cuts().stream().collect(groupingBy(cut -> Layout.lockOf(cut.block()))));
     orphans.addAll(due.orphans());
   }
 
@@ -81,8 +84,17 @@ final class SnapshotMount extends Mount {
 
   /** Of a stored block after the replay's cuts. */
   int lengthOf(long block, int stored) {
-    Cut cut = cutsByLock.get(Layout.lockOf(block));
-    return cut == null ? stored : cut.lengthOf(block, stored);
+    int length = stored;
+    for (Cut cut : cutsByLock.getOrDefault(Layout.lockOf(block), List.of())) {
+      length = cut.lengthOf(block, length);
+    }
+    return length;
+  }
+
+  /** Whether a stored block of data has bytes after the replay. */
+  boolean hasBytes(long block, int stored) {
+    byte[] logged = loggedData.get(block);
+    return (logged == null ? lengthOf(block, stored) : logged.length) > 0;
   }
 
   Set<Long> replayedBlocks() {

@@ -1,6 +1,7 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.petal.Cut;
+import dev.troupe.frangipani.petal.Put;
 import java.util.Optional;
 
 /**
@@ -18,9 +19,13 @@ final class StoredLength {
 
   private long cutAt = UNCUT;
 
-  StoredLength(long size) {
-    valid = size;
-    extent = size;
+  /** Of the inode that the last write-back has taken. */
+  private Holes holes;
+
+  StoredLength(Inode file) {
+    valid = file.dataBytes();
+    extent = valid;
+    holes = file.holes;
   }
 
   long valid() {
@@ -52,6 +57,18 @@ final class StoredLength {
   /** The cut that takes back a write of bytes up to {@code end}, if those go beyond the extent. */
   Optional<Cut> undoOf(long inode, long end) {
     return end > extent ? Optional.of(Layout.cut(inode, extent, end)) : Optional.empty();
+  }
+
+  /** The cut that takes back the write of a block, if that fills a hole before the extent. */
+  Optional<Cut> undoOf(Put data) {
+    long offset = Layout.offsetOf(data.block());
+    return offset < extent && data.bytes().length > 0 && holes.contains(offset)
+        ? Optional.of(new Cut(data.block(), 0, data.block() + 1))
+        : Optional.empty();
+  }
+
+  void onTaken(Inode file) {
+    holes = file.holes;
   }
 
   /** The cut that takes back a later write of so many bytes at the end. */

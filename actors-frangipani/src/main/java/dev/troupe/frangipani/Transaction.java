@@ -176,6 +176,10 @@ final class Transaction {
     return mount.kernel == null ? READ_AHEAD_BYTES : 2 * READ_AHEAD_BYTES;
   }
 
+  boolean isMappedForWriting(Inode file) {
+    return mount.kernel != null && mount.kernel.mappings.isWritable(file.block);
+  }
+
   private Content sound(long block) {
     Content content = content(block);
     if (content instanceof Content.Damaged damaged) {
@@ -276,6 +280,9 @@ final class Transaction {
   void commit() {
     if (!edited.isEmpty()) {
       writer().writeBack.admit(subject);
+      if (edited.stream().anyMatch(metadata -> metadata.format() == Metadata.EXTENDED)) {
+        FormatMark.raise(this, Metadata.EXTENDED);
+      }
       writer().unwritten.onCommit(edited, reliesOnAllRead ? needs : List.of());
       if (!throughOpenFile) {
         writer().writeBack.requestSoon(); // no close will follow

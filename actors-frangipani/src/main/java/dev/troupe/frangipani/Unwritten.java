@@ -31,17 +31,18 @@ final class Unwritten {
       }
     }
     for (Transaction.Need premise : premises) {
-      if (mount.cache.peek(premise.lock()) instanceof Inode inode) {
+      if (mount.cache.peek(premise.lock()) instanceof Inode inode
+          && inode.block != FormatMark.BLOCK) {
         pending.add(inode.block, new Change(inode, null, Changes.UNCUT));
         pending.join(premise.lock(), group);
       }
     }
   }
 
-  /** False for an inode that stays free. */
+  /** False for an inode that stays free, and for the {@link FormatMark}, which is raised anew. */
   boolean onChanged(Inode after) {
     Change change = new Change(mount.cache.peek(after.block), after, Changes.UNCUT);
-    if (change.isVoid()) {
+    if (change.isVoid() || after.block == FormatMark.BLOCK) {
       return false;
     }
     pending.add(after.block, change);

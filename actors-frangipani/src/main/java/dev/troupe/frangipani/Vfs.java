@@ -48,6 +48,7 @@ public final class Vfs {
   private final FrangipaniClient client;
   private final KernelCache kernel;
   private final Parents parents = new Parents();
+  private final SpecialNodes specials = new SpecialNodes();
   private final LockOwners locks = new LockOwners();
 
   /**
@@ -87,6 +88,10 @@ public final class Vfs {
   public VfsCall<Entry> getAttributes(long node) {
     Operation<Entry> unlessStale =
         tx -> {
+          Optional<Entry> deleted = specials.ifDeleted(tx, node);
+          if (deleted.isPresent()) {
+            return deleted.get();
+          }
           Inode inode =
               NodeId.resolve(tx, node, node == lastCreatedIn ? Mode.EXCLUSIVE : Mode.SHARED);
           return kernel.hasStaleNames(tx, inode) ? null : attributes(tx, inode, true);
@@ -115,11 +120,19 @@ public final class Vfs {
 
   /** Makes a directory or an empty file. */
   public VfsCall<Entry> make(long parent, String name, FileKind kind, int mode, User user) {
+    return make(parent, name, kind, mode, 0, user);
+  }
+
+  /** Also makes a FIFO, a socket or a device. */
+  public VfsCall<Entry> make(
+      long parent, String name, FileKind kind, int mode, int device, User user) {
     return run(
         name,
         tx -> {
           Lookup place = VfsRules.place(tx, parent, name, Mode.SHARED);
-          return entry(tx, parent, name, VfsRules.create(tx, place, kind, mode, user), false);
+          Inode made = VfsRules.create(tx, place, kind, mode, user);
+          made.device = device;
+          return entry(tx, parent, name, made, false);
         });
   }
 
@@ -369,12 +382,14 @@ public final class Vfs {
    * cacheable.
    */
   private Entry attributes(Transaction tx, Inode inode, boolean cacheable) {
+    tx.onCommit(() -> specials.onSent(inode));
     return new Entry(
         NodeId.of(inode), inode.status(), kernel.attributeNanos(tx, inode, cacheable), 0);
   }
 
   private Entry entry(Transaction tx, long parent, String name, Inode child, boolean cacheable) {
     long node = NodeId.of(child);
+    tx.onCommit(() -> specials.onSent(child));
     if (child.isDirectory()) {
       tx.onCommit(() -> parents.onLookup(node, parent, name));
     }
@@ -385,11 +400,11 @@ public final class Vfs {
         kernel.nameNanos(tx, parent, name, child));
   }
 
-  private VfsCall<Void> change(String subject, Consumer<Transaction> work) {
+  VfsCall<Void> change(String subject, Consumer<Transaction> work) {
     return run(subject, Operation.of(work));
   }
 
-  private <T> VfsCall<T> run(String subject, Operation<T> operation) {
+  <T> VfsCall<T> run(String subject, Operation<T> operation) {
     return call(subject, operation::execute);
   }
 

@@ -25,8 +25,9 @@ public final class Main {
   private Main() {}
 
   /** Runs one command and ends the JVM with its exit status. */
-  public static void main(String[] args) {
+  public static void main(String[] typed) {
     widenCommonPool();
+    String[] args = withExactNames(typed);
     refuseGarbled(args);
     // The terminal belongs to the user: libraries of client commands log nowhere. A node names its
     // own configuration before the first logger is made.
@@ -75,6 +76,14 @@ public final class Main {
       int threads = Math.max(8, Runtime.getRuntime().availableProcessors());
       System.setProperty(POOL_SIZE, Integer.toString(threads));
     }
+  }
+
+  /** Only Frangipani's names may be any bytes. */
+  private static String[] withExactNames(String[] args) {
+    boolean takesAny = args.length > 0 && List.of("fs", "restore").contains(args[0]);
+    return takesAny && String.join("", args).indexOf(0xFFFD) >= 0
+        ? LocalNames.arguments(args)
+        : args;
   }
 
   /** Bytes that the JVM cannot decode all become one character, so two keys would become one. */

@@ -19,13 +19,22 @@ final class FileSystemModel implements Model<FileSystemModel.Tree> {
   static final String OK = "ok";
   static final int DIRECTORY = 0;
 
+  /** A tag from here on makes a FIFO, which no workstation opens. */
+  static final int FIFO = 512;
+
   /** {@code names} has the tag of each path; the top is the empty path. */
   record Tree(SortedMap<String, Integer> names, Map<Integer, File> files) {}
 
   /** {@code cells} has eight bytes at each offset that was written. */
-  record File(long size, SortedMap<Long, Long> cells, int owner) {
+  record File(long size, SortedMap<Long, Long> cells, int owner, int label) {
     File resized(long to) {
-      return new File(to, new TreeMap<>(cells.headMap(to)), owner);
+      return new File(to, new TreeMap<>(cells.headMap(to)), owner, label);
+    }
+
+    File punched(long offset, int bytes) {
+      File next = resized(size);
+      next.cells().subMap(offset, offset + bytes).clear();
+      return next;
     }
 
     File with(long offset, long value) {
@@ -56,16 +65,23 @@ final class FileSystemModel implements Model<FileSystemModel.Tree> {
 
   record Resize(int tag, long size) implements Input {}
 
+  /** Within one block, since a crash may keep an overwrite block by block. */
+  record Punch(int tag, long offset, int bytes) implements Input {}
+
+  /** Sets an extended attribute. */
+  record Label(int tag, int label) implements Input {}
+
   record Open(String path) implements Query {}
 
   record Stat(String path) implements Query {}
 
   record Names(String path) implements Query {}
 
-  record Load(int tag, long offset) implements Query {}
+  /** With {@code skipsHoles} it asks for the next data first, as {@code cp} does. */
+  record Load(int tag, long offset, boolean skipsHoles) implements Query {}
 
   /** {@code size} counts bytes or entries. */
-  record Status(int tag, long links, long size, int owner) {}
+  record Status(int tag, long links, long size, int owner, int label) {}
 
   @Override
   public Tree initial() {
@@ -94,16 +110,18 @@ final class FileSystemModel implements Model<FileSystemModel.Tree> {
   private static Object answer(Tree tree, Query query) {
     if (query instanceof Open open) {
       refuseIf(followed(tree, open.path()) == DIRECTORY, Reason.IS_DIRECTORY);
+      refuseIf(existing(tree, open.path()) >= FIFO, Reason.INVALID);
       return existing(tree, open.path());
     } else if (query instanceof Stat stat) {
       int tag = existing(tree, stat.path());
       return tag == DIRECTORY
-          ? new Status(tag, 1, children(tree, stat.path()).size(), 0)
+          ? new Status(tag, 1, children(tree, stat.path()).size(), 0, 0)
           : new Status(
               tag,
               Collections.frequency(tree.names().values(), tag),
               tag < 0 ? -tag : file(tree, tag).size(),
-              file(tree, tag).owner());
+              file(tree, tag).owner(),
+              file(tree, tag).label());
     } else if (query instanceof Names names) {
       refuseIf(followed(tree, names.path()) != DIRECTORY, Reason.NOT_DIRECTORY);
       return children(tree, names.path());
@@ -132,7 +150,17 @@ final class FileSystemModel implements Model<FileSystemModel.Tree> {
     } else if (input instanceof Resize resize) {
       edit(tree, resize.tag(), file -> file.resized(resize.size()));
     } else if (input instanceof Chown chown) {
-      edit(tree, chown.tag(), file -> new File(file.size(), file.cells(), chown.owner()));
+      edit(
+          tree,
+          chown.tag(),
+          file -> new File(file.size(), file.cells(), chown.owner(), file.label()));
+    } else if (input instanceof Punch punch) {
+      edit(tree, punch.tag(), file -> file.punched(punch.offset(), punch.bytes()));
+    } else if (input instanceof Label label) {
+      edit(
+          tree,
+          label.tag(),
+          file -> new File(file.size(), file.cells(), file.owner(), label.label()));
     }
   }
 
@@ -171,7 +199,7 @@ final class FileSystemModel implements Model<FileSystemModel.Tree> {
   }
 
   private static File file(Tree tree, int tag) {
-    return tree.files().getOrDefault(tag, new File(0, new TreeMap<>(), 0));
+    return tree.files().getOrDefault(tag, new File(0, new TreeMap<>(), 0, 0));
   }
 
   private static int followed(Tree tree, String path) {

@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import org.apache.pekko.util.ByteString;
 
 /**
  * Simulates programs that compete for a few names. Each answer, and all that a kernel caches, must
@@ -18,7 +19,8 @@ import java.util.stream.LongStream;
 final class NameLoad {
   private static final String ANSWERS = "each call answers as POSIX says";
   private static final String CACHES = "no kernel can use stale attributes or names";
-  private static final List<String> NAMES = List.of("a", "b", "c");
+  private static final List<String> NAMES = List.of("a", "b", SimUser.LATIN_1);
+  private static final String LABEL = "user.label";
   private static final int MODE = 0700;
   private static final int MOST_PENDING = 5;
 
@@ -46,13 +48,14 @@ final class NameLoad {
       return;
     }
     Name place = anyPlace();
-    switch (random.nextInt(kernel.doomed ? 9 : 17)) {
+    switch (random.nextInt(kernel.doomed ? 9 : 19)) {
       case 0, 1, 2, 3 -> lookup(kernel, place);
       case 4, 5, 6, 7 -> stat(kernel, place.parent(), () -> stat(kernel, place.parent(), () -> {}));
       case 8 -> list(kernel, place.parent());
       case 9, 10 -> make(kernel, place, random.nextInt(3) > 0);
       case 11, 12 -> remove(kernel, place, random.nextBoolean());
       case 13, 14 -> rename(kernel, place, anyPlace(), random.nextInt(4) > 0);
+      case 15, 16 -> label(kernel, any(List.copyOf(model.modes.keySet())));
       default -> linkOrChmod(kernel, place, any(List.copyOf(model.modes.keySet())));
     }
   }
@@ -125,7 +128,10 @@ final class NameLoad {
   }
 
   private void make(SimKernel kernel, Name place, boolean directory) {
-    FileKind kind = directory ? FileKind.DIRECTORY : FileKind.FILE;
+    FileKind kind =
+        directory
+            ? FileKind.DIRECTORY
+            : any(List.of(FileKind.FILE, FileKind.FILE, FileKind.SOCKET));
     change(
         kernel,
         vfs -> vfs.make(place.parent(), place.name(), kind, MODE, SimKernel.USER),
@@ -171,6 +177,41 @@ final class NameLoad {
             kernel.attributes.remove(to.parent());
           }
         });
+  }
+
+  /** Reads, removes or sets an extended attribute. */
+  private void label(SimKernel kernel, long node) {
+    int choice = random.nextInt(5);
+    ByteString value = ByteString.fromInts(random.nextInt(256));
+    if (choice < 2) {
+      kernel.call(
+          vfs -> new XattrCalls(vfs).get(node, LABEL),
+          (found, errno) -> {
+            if (succeeds(errno, model.ofReadingLabel(node), node)) {
+              world.watch.require(
+                  found.equals(model.labels.get(node)), ANSWERS, node + " has " + found);
+              world.watch.count("extended attributes read");
+            }
+          });
+    } else if (choice == 2) {
+      change(
+          kernel,
+          vfs -> new XattrCalls(vfs).remove(node, LABEL),
+          (nothing, errno) -> {
+            if (succeeds(errno, model.ofReadingLabel(node), node)) {
+              model.labels.remove(node);
+            }
+          });
+    } else {
+      change(
+          kernel,
+          vfs -> new XattrCalls(vfs).set(node, LABEL, value, choice == 3, false),
+          (nothing, errno) -> {
+            if (succeeds(errno, model.ofLabel(node, choice == 3), node)) {
+              model.labels.put(node, value);
+            }
+          });
+    }
   }
 
   private void linkOrChmod(SimKernel kernel, Name place, long node) {

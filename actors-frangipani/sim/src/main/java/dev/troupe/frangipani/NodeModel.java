@@ -2,12 +2,14 @@ package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.SimKernel.Name;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.pekko.util.ByteString;
 
 /**
  * The judge's tree of nodes. It tells with which error POSIX refuses a change; null if with none.
@@ -15,6 +17,7 @@ import java.util.Set;
 final class NodeModel {
   final Map<Name, Long> names = new LinkedHashMap<>();
   final Map<Long, Integer> modes = new LinkedHashMap<>();
+  final Map<Long, ByteString> labels = new HashMap<>();
   final Set<Long> directories = new HashSet<>();
 
   void add(Name place, long node, boolean directory, int mode) {
@@ -39,9 +42,21 @@ final class NodeModel {
 
   boolean matches(Vfs.Entry entry) {
     FileStatus status = entry.status();
+    if (status.kind().isSpecial() && status.links() == 0) {
+      return links(entry.node()) == 0; // its other attributes are those that the kernel had last
+    }
     return Objects.equals(modes.get(entry.node()), status.mode())
         && status.links() == links(entry.node())
         && status.size() == list(entry.node()).size();
+  }
+
+  /** Of setting the node's extended attribute, which may have to be new. */
+  Errno ofLabel(long node, boolean mustBeNew) {
+    return mustBeNew && labels.containsKey(node) ? Errno.EEXIST : null;
+  }
+
+  Errno ofReadingLabel(long node) {
+    return labels.containsKey(node) ? null : Errno.ENODATA;
   }
 
   Errno ofLookup(Name place) {

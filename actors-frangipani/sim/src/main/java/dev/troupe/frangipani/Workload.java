@@ -4,17 +4,20 @@ import dev.troupe.frangipani.FileSystemModel.Append;
 import dev.troupe.frangipani.FileSystemModel.Chown;
 import dev.troupe.frangipani.FileSystemModel.Delete;
 import dev.troupe.frangipani.FileSystemModel.Input;
+import dev.troupe.frangipani.FileSystemModel.Label;
 import dev.troupe.frangipani.FileSystemModel.Link;
 import dev.troupe.frangipani.FileSystemModel.Load;
 import dev.troupe.frangipani.FileSystemModel.Make;
 import dev.troupe.frangipani.FileSystemModel.Names;
 import dev.troupe.frangipani.FileSystemModel.Open;
+import dev.troupe.frangipani.FileSystemModel.Punch;
 import dev.troupe.frangipani.FileSystemModel.Query;
 import dev.troupe.frangipani.FileSystemModel.Rename;
 import dev.troupe.frangipani.FileSystemModel.Resize;
 import dev.troupe.frangipani.FileSystemModel.Stat;
 import dev.troupe.frangipani.FileSystemModel.Store;
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.sim.CountedReport;
@@ -93,8 +96,9 @@ final class Workload {
   private Input draw(OptionalInt open) {
     long cell = any(SimUser.OFFSETS);
     int tag = (cell == Long.BYTES ? -1 : 1) * (1 + calls % 511);
+    tag += tag > 0 && calls % 8 == 0 ? FileSystemModel.FIFO : 0;
     String path = any(SimUser.PATHS);
-    return switch (sim.random().nextInt(open.isPresent() ? 29 : 12)) {
+    return switch (sim.random().nextInt(open.isPresent() ? 33 : 12)) {
       case 0, 1, 2 ->
           new Make(path, path.equals("/d") || cell == 0 ? FileSystemModel.DIRECTORY : tag);
       case 3 -> new Link(path, any(SimUser.PATHS));
@@ -107,7 +111,13 @@ final class Workload {
       case 18, 19, 20 -> new Resize(open.getAsInt(), cell);
       case 21, 22 -> new Append(open.getAsInt(), calls);
       case 23 -> new Chown(open.getAsInt(), calls);
-      default -> new Load(open.getAsInt(), cell);
+      case 24, 25, 26 ->
+          new Punch(
+              open.getAsInt(),
+              cell,
+              calls % 2 == 0 && cell % Blocks.SIZE == 0 ? Blocks.SIZE : Long.BYTES);
+      case 27 -> new Label(open.getAsInt(), calls);
+      default -> new Load(open.getAsInt(), cell, calls % 2 == 0);
     };
   }
 
@@ -219,7 +229,7 @@ final class Workload {
       names.forEach(name -> readAll(top, path + "/" + name));
     } else if (read(top, new Open(path)) instanceof Integer tag) {
       read(top, new Stat(path));
-      SimUser.OFFSETS.forEach(cell -> read(top, new Load(tag, cell)));
+      SimUser.OFFSETS.forEach(cell -> read(top, new Load(tag, cell, false)));
     }
   }
 

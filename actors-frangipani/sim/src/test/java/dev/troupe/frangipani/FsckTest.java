@@ -3,6 +3,7 @@ package dev.troupe.frangipani;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
 import java.util.EnumSet;
 import java.util.List;
@@ -41,6 +42,7 @@ class FsckTest extends Scene {
                 "harm",
                 tx -> {
                   edit(tx, "/a").links = 3;
+                  edit(tx, "/a").holes = Holes.NONE.with(0, 1);
                   edit(tx, "/b").size = 1;
                   tx.put(new Inode(edit(tx, "/c").block));
                   edit(tx, "/e").links = 0;
@@ -84,6 +86,23 @@ class FsckTest extends Scene {
     assertThat(repair()).map(Finding::kind).startsWith(Finding.Kind.DAMAGED_BLOCK);
     append("w1", "/new", "");
     assertThat(assertSound("w1").files()).isEqualTo(files + 1);
+  }
+
+  @Test
+  void itLeavesADiskAloneThatALaterReleaseHasWritten() {
+    on("w1", fs -> fs.change("mark", tx -> FormatMark.raise(tx, Metadata.EXTENDED + 1)));
+    sync("w1");
+    assertThat(failure("w2", fs -> new Fsck(fs, blocks -> {}).repair())).isEqualTo(Reason.INVALID);
+  }
+
+  @Test
+  void theFirstBlockOfALaterFormatBringsTheMarkThatStopsAnOlderChecker() {
+    Operation<Inode> mark = tx -> tx.inode(FormatMark.INODE, Mode.SHARED);
+    assertThat(on("w2", fs -> fs.run("mark", mark)).isFree()).isTrue();
+    on("w1", fs -> new SpecialCalls(fs).mknod("/fifo", FileKind.FIFO, 0600, 0));
+    Inode raised = on("w2", fs -> fs.run("mark", mark));
+    assertThat(List.of(raised.format(), raised.links, raised.buckets)).containsExactly(1, 1, -2);
+    assertThat(assertSound("w2").files()).isEqualTo(8);
   }
 
   @Test

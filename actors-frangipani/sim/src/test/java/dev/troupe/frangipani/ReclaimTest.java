@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.rescue.LostChange;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What w1 has after it has stood still beyond its lease. */
 class ReclaimTest extends Scene {
@@ -59,6 +61,24 @@ class ReclaimTest extends Scene {
     assertThat(read("w2", "/new")).isEqualTo("closed");
     assertThat(read("w2", "/old")).isEqualTo("a\0\0more");
     assertSound("w2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSocketIsKeptWithTheFormatMarkWhoeverRaisesItFirst(boolean other) {
+    mkdirs("/mine", "/theirs");
+    on("w1", fs -> new SpecialCalls(fs).mknod("/mine/s", FileKind.SOCKET, 0600, 0));
+    freezeWhile(
+        () -> {
+          if (other) {
+            on("w2", fs -> new SpecialCalls(fs).mknod("/theirs/s", FileKind.SOCKET, 0600, 0));
+          }
+        });
+    sync("w1");
+    assertThat(names("w3", "/mine")).containsExactly("s");
+    Inode mark = on("w3", fs -> fs.run("mark", tx -> tx.inode(FormatMark.INODE, Mode.SHARED)));
+    assertThat(mark.isFree()).isFalse();
+    assertSound("w3");
   }
 
   @Test

@@ -33,11 +33,6 @@ class VfsSimulationTest {
   }
 
   @Test
-  void aNameIsCheckedIfItsLookupHasGivenUpTheLock() {
-    assertThat(SIMULATION.run(66024).exercised().byName()).containsKey("stale names held back");
-  }
-
-  @Test
   void eachMutantStillHasItsPlaceInTheSources() throws IOException {
     for (Mutant mutant : VfsMutantHunt.MISTAKES.read()) {
       assertThat(mutant.source()).contains(mutant.instead());

@@ -11,6 +11,7 @@ import dev.troupe.frangipani.Attributes;
 import dev.troupe.frangipani.FileKind;
 import dev.troupe.frangipani.FileStatus;
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.SpecialCalls;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -25,8 +26,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.pekko.util.ByteString;
 
 /** {@code Files.copy} and {@code Files.move}, within one mount or between two. */
 record CopyOrMove(FrangipaniPath source, FrangipaniPath target, List<CopyOption> options) {
@@ -118,6 +121,11 @@ record CopyOrMove(FrangipaniPath source, FrangipaniPath target, List<CopyOption>
       case DIRECTORY -> Files.createDirectory(target, mode);
       case SYMLINK -> Files.createSymbolicLink(/* link= */ target, source.readLink());
       case FILE -> copyBytes(mode);
+      case FIFO, SOCKET, CHARACTER_DEVICE, BLOCK_DEVICE ->
+          target.call(
+              client ->
+                  new SpecialCalls(client)
+                      .mknod(target.absolute(), status.kind(), status.mode(), status.device()));
     }
     if (withAttributes) {
       InodeView.of("unix", target, NOFOLLOW_LINKS)
@@ -129,6 +137,10 @@ record CopyOrMove(FrangipaniPath source, FrangipaniPath target, List<CopyOption>
                   status.modified(),
                   status.accessed(),
                   null));
+      boolean follow = status.kind() != FileKind.SYMLINK;
+      Map<String, ByteString> xattrs =
+          source.call(client -> new SpecialCalls(client).xattrs(source.absolute(), follow));
+      target.call(client -> new SpecialCalls(client).addXattrs(target.absolute(), xattrs));
     }
   }
 

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.troupe.frangipani.NameBytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -73,7 +74,7 @@ public final class FrangipaniFileSystemProvider extends FileSystemProvider {
   /** Mounts if need be; the first use of the path waits for the servers. */
   @Override
   public Path getPath(URI uri) {
-    return Mounts.findOrMount(uri).getPath("/", uri.getPath());
+    return Mounts.findOrMount(uri).getPath("/", NameBytes.pathOf(uri));
   }
 
   @Override

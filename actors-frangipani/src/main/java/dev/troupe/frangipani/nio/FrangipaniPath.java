@@ -1,14 +1,13 @@
 package dev.troupe.frangipani.nio;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.troupe.frangipani.FileStatus;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
+import dev.troupe.frangipani.NameBytes;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -242,8 +241,7 @@ final class FrangipaniPath implements Path {
   @Override
   public URI toUri() {
     // URI's own quoting would normalize Unicode, and so name another file.
-    return URI.create(
-        fileSystem + URLEncoder.encode(absolute(), UTF_8).replace("+", "%20").replace("%2F", "/"));
+    return URI.create(fileSystem + NameBytes.toUriPath(absolute()));
   }
 
   @Override

@@ -20,7 +20,7 @@ record InodeAttributes(FileStatus status) implements PosixFileAttributes {
 
   /** With the kind of file, as {@code st_mode}. */
   int mode() {
-    return status.mode() | (isDirectory() ? 040000 : isSymbolicLink() ? 0120000 : 0100000);
+    return status.mode() | status.kind().type();
   }
 
   @Override
@@ -55,7 +55,7 @@ record InodeAttributes(FileStatus status) implements PosixFileAttributes {
 
   @Override
   public boolean isOther() {
-    return false;
+    return status.kind().isSpecial();
   }
 
   @Override

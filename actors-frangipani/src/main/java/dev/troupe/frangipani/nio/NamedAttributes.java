@@ -45,7 +45,7 @@ record NamedAttributes(String view, String names) {
               "ino", file -> file.status().inode(),
               "ctime", file -> FileTime.from(file.status().changed()),
               "dev", file -> 0L,
-              "rdev", file -> 0L));
+              "rdev", file -> Integer.toUnsignedLong(file.status().device())));
   private static final Map<String, Map<String, Getter>> VIEWS =
       Map.of(
           "basic", BASIC,

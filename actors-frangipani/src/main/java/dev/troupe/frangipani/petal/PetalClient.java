@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The paper's device driver. It lives in its owner's actor, which passes on messages and ticks and
@@ -112,16 +113,21 @@ public final class PetalClient {
       partition(i).ask(new Read(Blocks.LIVE, List.of()), reply -> answered.run());
     }
     all.whenAllEnded(
-        () -> {
-          // A disk with few partitions leaves some of many servers empty.
-          List<Long> used =
-              map.partitions().stream().flatMap(it -> it.replicas().stream()).toList();
-          long servers = map.up(used).size();
-          then.accept(
-              new Usage(
-                  partitions.stream().mapToLong(partition -> partition.used).sum(),
-                  room / map.partitions().get(0).replicas().size() * servers));
-        });
+        () ->
+            then.accept(
+                new Usage(
+                    partitions.stream().mapToLong(partition -> partition.used).sum(),
+                    available())));
+  }
+
+  /** Bytes that the disk could take, by the servers' last answers. */
+  @InternalApi
+  public long available() {
+    // A disk with few partitions leaves some of many servers empty.
+    List<Long> used = map.partitions().stream().flatMap(it -> it.replicas().stream()).toList();
+    return room == Long.MAX_VALUE
+        ? room
+        : room / map.partitions().get(0).replicas().size() * map.up(used).size();
   }
 
   /** Bytes that the fullest server could take when it last answered. */

@@ -1,12 +1,11 @@
 package dev.troupe.frangipani.rescue;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.troupe.frangipani.NameBytes;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -117,7 +116,7 @@ public final class RescueFolder implements Rescue {
         lines.add(line(loss, change) + saveCopy(folder, change, lines.size()));
         log.accept(lines.get(lines.size() - 1));
       }
-      Files.write(folder.resolve("paths.txt"), (String.join("\n", lines) + "\n").getBytes(UTF_8));
+      Files.write(folder.resolve("paths.txt"), NameBytes.encode(String.join("\n", lines) + "\n"));
       where = "see " + folder;
     } catch (IOException | InvalidPathException e) {
       loss.changes().stream().skip(lines.size()).forEach(rest -> log.accept(line(loss, rest)));
@@ -180,7 +179,7 @@ public final class RescueFolder implements Rescue {
     try {
       return folder.resolve(name);
     } catch (InvalidPathException notInThisLocale) {
-      return folder.resolve(URLEncoder.encode(name, UTF_8));
+      return folder.resolve(NameBytes.toUriPath(name));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.troupe.frangipani.sftp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.frangipani.NameBytes;
 import dev.troupe.frangipani.OpenFile;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.apache.sshd.server.command.AbstractCommandSupport;
  */
 final class ScpChannel extends AbstractCommandSupport {
   private static final int BUFFER = 64 << 10;
+  private static final String ONLY_UTF_8 = "A name must be UTF-8 for scp -O, but not for sftp: ";
 
   private final ScpRequest request;
   private final FrangipaniFileSystem files;
@@ -151,6 +153,9 @@ final class ScpChannel extends AbstractCommandSupport {
     /** SSHD would send the content all the same, and the client would read it as commands. */
     @Override
     protected ScpAckInfo sendAcknowledgedCommand(String command) throws IOException {
+      if (NameBytes.hasEscapes(command)) {
+        throw new IOException(ONLY_UTF_8 + command);
+      }
       ScpAckInfo answer = super.sendAcknowledgedCommand(command);
       boolean offers = command.startsWith("C") || command.startsWith("D");
       if (offers && answer.getStatusCode() == ScpAckInfo.WARNING) {
@@ -159,7 +164,7 @@ final class ScpChannel extends AbstractCommandSupport {
       return answer;
     }
 
-    /** As {@link StrictBuffer} does for SFTP; here SSHD has replaced the bad bytes already. */
+    /** SSHD has replaced the bytes that are not UTF-8, so one file could overwrite another. */
     @Override
     public void receiveFile(
         String header,
@@ -169,7 +174,7 @@ final class ScpChannel extends AbstractCommandSupport {
         int bufferSize)
         throws IOException {
       if ((local + header).contains("\uFFFD")) {
-        throw new IOException(local + ": A name must be UTF-8: " + header);
+        throw new IOException(local + ": " + ONLY_UTF_8 + header);
       } else if (request.path().endsWith("/") && !Files.isDirectory(local)) {
         throw new NoSuchFileException(request.path());
       }

@@ -73,7 +73,7 @@ abstract class SharedSubsystem extends SftpSubsystem {
   @Override
   protected void doProcess(Buffer request, int length, int type, int id) throws IOException {
     try {
-      super.doProcess(new StrictBuffer(request), length, type, id);
+      super.doProcess(new NameBuffer(request), length, type, id);
     } catch (SftpException | FileSystemException | RuntimeException e) {
       sendStatus(prepareReply(new ByteArrayBuffer()), id, e, type);
     }
@@ -105,7 +105,7 @@ abstract class SharedSubsystem extends SftpSubsystem {
 
   /** The beginning of a reply. */
   Buffer reply(int type, int id) {
-    Buffer reply = prepareReply(new ByteArrayBuffer());
+    Buffer reply = prepareReply(new NameBuffer());
     reply.putByte((byte) type);
     reply.putInt(id);
     return reply;

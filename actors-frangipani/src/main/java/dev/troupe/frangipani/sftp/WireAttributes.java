@@ -4,9 +4,6 @@ import static org.apache.sshd.sftp.common.SftpConstants.SSH_FILEXFER_ATTR_ACMODT
 import static org.apache.sshd.sftp.common.SftpConstants.SSH_FILEXFER_ATTR_PERMISSIONS;
 import static org.apache.sshd.sftp.common.SftpConstants.SSH_FILEXFER_ATTR_SIZE;
 import static org.apache.sshd.sftp.common.SftpConstants.SSH_FILEXFER_ATTR_UIDGID;
-import static org.apache.sshd.sftp.common.SftpConstants.S_IFDIR;
-import static org.apache.sshd.sftp.common.SftpConstants.S_IFLNK;
-import static org.apache.sshd.sftp.common.SftpConstants.S_IFREG;
 
 import dev.troupe.frangipani.Attributes;
 import dev.troupe.frangipani.FileStatus;
@@ -68,13 +65,7 @@ record WireAttributes(OptionalLong size, Attributes others) {
     out.putLong(status.size());
     out.putInt(status.uid());
     out.putInt(status.gid());
-    out.putInt(
-        status.mode()
-            | switch (status.kind()) {
-              case FILE -> S_IFREG;
-              case DIRECTORY -> S_IFDIR;
-              case SYMLINK -> S_IFLNK;
-            });
+    out.putInt(status.mode() | status.kind().type());
     out.putUInt(seconds(status.accessed()));
     out.putUInt(seconds(status.modified()));
   }
@@ -106,6 +97,10 @@ record WireAttributes(OptionalLong size, Attributes others) {
               case FILE -> "-";
               case DIRECTORY -> "d";
               case SYMLINK -> "l";
+              case FIFO -> "p";
+              case SOCKET -> "s";
+              case CHARACTER_DEVICE -> "c";
+              case BLOCK_DEVICE -> "b";
             });
     for (int who = 2; who >= 0; who--) {
       int bits = status.mode() >> (3 * who);

@@ -147,8 +147,10 @@ class SftpFilesTest {
         .hasMessageContaining("No such file");
     try (SftpClient latin = port.sftp()) {
       latin.setNameDecodingCharset(ISO_8859_1);
-      assertThatThrownBy(() -> latin.mkdir("é")).hasMessageContaining("must be UTF-8");
-      assertThat(latin.stat("/").isDirectory()).isTrue();
+      latin.mkdir("é");
+      latin.mkdir("è");
+      assertThat(latin.readDir("/")).map(SftpClient.DirEntry::getFilename).contains("é", "è");
+      assertThatThrownBy(() -> sftp.stat("é")).hasMessageContaining("No such file");
     }
   }
 

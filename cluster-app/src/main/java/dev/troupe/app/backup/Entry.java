@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param target what a link says, or the path of a hard link's file. Of a file in GFS it is the id
  *     and an object's metadata, because release 08f2418d refuses a list with further fields
  * @param pieces the names of the pieces that hold its bytes, in their order
+ * @param device the number of a device
+ * @param xattrs the extended attributes, if it has any
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record Entry(
@@ -27,7 +29,9 @@ record Entry(
     int replication,
     long chunkSize,
     String target,
-    List<String> pieces) {
+    List<String> pieces,
+    Integer device,
+    List<Xattr> xattrs) {
 
   Entry {
     // Gzip finds damage only at the list's end, so it must not be tripped over before.
@@ -36,12 +40,50 @@ record Entry(
     }
   }
 
+  /** Describes a file of GFS. */
+  Entry(
+      String path,
+      Kind kind,
+      long length,
+      String modified,
+      String accessed,
+      int permission,
+      String owner,
+      String group,
+      int replication,
+      long chunkSize,
+      String target,
+      List<String> pieces) {
+    this(
+        path,
+        kind,
+        length,
+        modified,
+        accessed,
+        permission,
+        owner,
+        group,
+        replication,
+        chunkSize,
+        target,
+        pieces,
+        null,
+        null);
+  }
+
+  /** An extended attribute, with its value in Base64. A field of JSON cannot have every name. */
+  record Xattr(String name, String value) {}
+
   enum Kind {
     FOLDER,
     FILE,
     RECORDS,
     LINK,
-    HARD_LINK
+    HARD_LINK,
+    FIFO,
+    SOCKET,
+    CHARACTER_DEVICE,
+    BLOCK_DEVICE
   }
 
   /** Where a restore builds the file, so that it appears whole. A second try finds it again. */
@@ -109,6 +151,8 @@ record Entry(
         replication,
         chunkSize,
         newTarget,
-        pieces);
+        pieces,
+        device,
+        xattrs);
   }
 }

@@ -59,7 +59,9 @@ record FileList(Path file) {
   /** Notes the paths that could not be read. */
   void writeLacking(Set<String> paths) throws IOException {
     if (!paths.isEmpty()) {
-      Disk.replace(lackingFile(), Json.MAPPER.writeValueAsString(new TreeSet<>(paths)) + "\n");
+      // Only the writer of bytes quotes a lone surrogate, as in a name that is not UTF-8.
+      byte[] json = Json.MAPPER.writeValueAsBytes(new TreeSet<>(paths));
+      Disk.replace(lackingFile(), new String(json, UTF_8) + "\n");
     }
   }
 

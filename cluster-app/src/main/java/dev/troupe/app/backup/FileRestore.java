@@ -65,13 +65,17 @@ final class FileRestore {
             folders.push(restore(folder));
           }
           PARALLEL.map(
-              only(batch, Kind.FILE, Kind.RECORDS, Kind.LINK), Entry::length, this::restore);
+              batch.stream()
+                  .filter(it -> it.kind() != Kind.FOLDER && it.kind() != Kind.HARD_LINK)
+                  .toList(),
+              Entry::length,
+              this::restore);
           PARALLEL.map(only(batch, Kind.HARD_LINK), Entry::length, this::restore);
         });
   }
 
-  private static List<Entry> only(List<Entry> batch, Kind... kinds) {
-    return batch.stream().filter(entry -> List.of(kinds).contains(entry.kind())).toList();
+  private static List<Entry> only(List<Entry> batch, Kind kind) {
+    return batch.stream().filter(entry -> entry.kind() == kind).toList();
   }
 
   private static void forGroups(

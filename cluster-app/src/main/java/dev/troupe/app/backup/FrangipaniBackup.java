@@ -2,6 +2,7 @@ package dev.troupe.app.backup;
 
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Entry.Kind;
+import dev.troupe.app.backup.Entry.Xattr;
 import dev.troupe.app.backup.Pieces.Piece;
 import dev.troupe.app.frangipani.FsConnection;
 import dev.troupe.app.ops.KnownCluster;
@@ -14,19 +15,25 @@ import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.Listing;
 import dev.troupe.frangipani.OpenFile;
 import dev.troupe.frangipani.OpenFlag;
+import dev.troupe.frangipani.SpecialCalls;
+import dev.troupe.frangipani.petal.Blocks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
+import org.apache.pekko.util.ByteString;
 
 /**
  * Frangipani in a backup. A piece is a whole file, known by its inode and the time of its last
@@ -34,7 +41,7 @@ import java.util.Set;
  */
 final class FrangipaniBackup implements FileService {
   private static final Duration LIMIT = Duration.ofSeconds(60);
-  private static final byte[] ZEROS = new byte[FrangipaniClient.MOST_BYTES];
+  private static final byte[] ZEROS = new byte[Blocks.SIZE];
 
   /**
    * The mode of a folder until it is filled. It is closed to all and sticky, which has no other
@@ -101,6 +108,8 @@ final class FrangipaniBackup implements FileService {
       return found(path, file, Kind.HARD_LINK, first, List.of());
     } else if (file.kind() == FileKind.SYMLINK) {
       return found(path, file, Kind.LINK, snapshot.await(fs -> fs.readLink(path)), List.of());
+    } else if (file.kind().isSpecial()) {
+      return found(path, file, Kind.valueOf(file.kind().name()), null, List.of());
     }
     String identity =
         List.of(file.inode(), file.generation(), file.size(), file.created(), file.changed())
@@ -109,8 +118,7 @@ final class FrangipaniBackup implements FileService {
     return found(path, file, Kind.FILE, null, file.size() == 0 ? List.of() : List.of(piece));
   }
 
-  private static Found found(
-      String path, FileStatus file, Kind kind, String target, List<Piece> pieces) {
+  private Found found(String path, FileStatus file, Kind kind, String target, List<Piece> pieces) {
     return new Found(
         new Entry(
             path,
@@ -124,13 +132,24 @@ final class FrangipaniBackup implements FileService {
             0,
             0,
             target,
-            pieces.stream().map(Piece::name).toList()),
+            pieces.stream().map(Piece::name).toList(),
+            file.device() == 0 ? null : file.device(),
+            kind == Kind.HARD_LINK ? null : xattrs(path)),
         pieces);
+  }
+
+  /** Null if there are none, so that an earlier release can read a list without any. */
+  private List<Xattr> xattrs(String path) {
+    List<Xattr> all = new ArrayList<>();
+    snapshot
+        .await(fs -> new SpecialCalls(fs).xattrs(path, false))
+        .forEach((name, value) -> all.add(new Xattr(name, value.encodeBase64().utf8String())));
+    return all.isEmpty() ? null : all;
   }
 
   private void read(String path, long size, OutputStream out) throws IOException {
     OpenFile file = snapshot.await(fs -> fs.open(path, Set.of(OpenFlag.READ), 0));
-    ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(size, ZEROS.length));
+    ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(size, FrangipaniClient.MOST_BYTES));
     for (long position = 0; position < size; position += buffer.position()) {
       long from = position;
       if (snapshot.await(fs -> fs.read(file, from, buffer.clear())) < 0) {
@@ -164,15 +183,13 @@ final class FrangipaniBackup implements FileService {
       }
       case HARD_LINK -> live.await(fs -> fs.link(entry.path(), entry.target()));
       case FILE, RECORDS -> createFile(entry, pieces);
+      case FIFO, SOCKET, CHARACTER_DEVICE, BLOCK_DEVICE -> createSpecial(entry);
     }
   }
 
   /** Frangipani makes no rename durable before the file's bytes, so this needs no sync. */
   private void createFile(Entry entry, Pieces pieces) throws IOException {
-    String draft = entry.draftPath();
-    if (exists(draft)) {
-      live.await(fs -> fs.delete(draft));
-    }
+    String draft = freeDraft(entry);
     Set<OpenFlag> flags = Set.of(OpenFlag.CREATE_NEW, OpenFlag.WRITE);
     OpenFile file = live.await(fs -> fs.open(draft, flags, 0600));
     for (String piece : entry.pieces()) {
@@ -182,11 +199,31 @@ final class FrangipaniBackup implements FileService {
     }
     live.await(fs -> fs.truncate(file, entry.length(), true));
     live.await(fs -> fs.close(file));
+    publish(draft, entry);
+  }
+
+  private void createSpecial(Entry entry) {
+    String draft = freeDraft(entry);
+    FileKind kind = FileKind.valueOf(entry.kind().name());
+    int device = Objects.requireNonNullElse(entry.device(), 0);
+    live.await(fs -> new SpecialCalls(fs).mknod(draft, kind, 0600, device));
+    publish(draft, entry);
+  }
+
+  private String freeDraft(Entry entry) {
+    String draft = entry.draftPath();
+    if (exists(draft)) {
+      live.await(fs -> fs.delete(draft));
+    }
+    return draft;
+  }
+
+  private void publish(String draft, Entry entry) {
     setAttributes(draft, entry);
     live.await(fs -> fs.rename(draft, entry.path(), false));
   }
 
-  /** Each MiB of zeros becomes a hole. */
+  /** Each block of zeros becomes a hole. */
   private void write(InputStream in, OpenFile file) throws IOException {
     long position = 0;
     byte[] bytes = in.readNBytes(ZEROS.length);
@@ -231,6 +268,13 @@ final class FrangipaniBackup implements FileService {
             Instant.parse(entry.accessed()),
             null);
     live.await(fs -> fs.setAttributes(path, false, attributes));
+    if (entry.xattrs() != null) { // after the owner, whose change drops a program's capabilities
+      Map<String, ByteString> all = new TreeMap<>();
+      entry
+          .xattrs()
+          .forEach(it -> all.put(it.name(), ByteString.fromString(it.value()).decodeBase64()));
+      live.await(fs -> new SpecialCalls(fs).addXattrs(path, all));
+    }
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.troupe.app.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.troupe.frangipani.NameBytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,7 +24,7 @@ record Pieces(Path folder) {
 
   /** 32 hexadecimal digits. */
   static String name(String identity) {
-    return UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).toString().replace("-", "");
+    return UUID.nameUUIDFromBytes(NameBytes.encode(identity)).toString().replace("-", "");
   }
 
   Path file(String name) throws IOException {

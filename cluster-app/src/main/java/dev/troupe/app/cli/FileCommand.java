@@ -5,6 +5,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ abstract class FileCommand implements Callable<Integer> {
       return files.explain(e);
     }
     if (json() && !result.isEmpty()) {
-      spec.commandLine().getOut().println(result.toPrettyString());
+      spec.commandLine().getOut().println(TextTable.encodable(result.toPrettyString()));
     }
     spec.commandLine().getOut().flush();
     return status;
@@ -95,7 +96,9 @@ abstract class FileCommand implements Callable<Integer> {
   /** Prints a line for people, which {@code --json} leaves out. */
   void say(String format, Object... values) {
     if (!json()) {
-      spec.commandLine().getOut().println(String.format(Locale.ROOT, format, values));
+      spec.commandLine()
+          .getOut()
+          .println(TextTable.encodable(String.format(Locale.ROOT, format, values)));
     }
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.DraftNames;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.LocalNames;
 import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.frangipani.Copy;
 import dev.troupe.app.frangipani.Entries;
@@ -168,12 +169,12 @@ final class FrangipaniFiles implements RemoteFiles {
 
   @Override
   public Plan<?> put(List<String> sources, String target, CopyOptions options) throws IOException {
-    return plan(sources, Path::of, target, this::path, options);
+    return plan(sources, LocalNames::path, target, this::path, options);
   }
 
   @Override
   public Plan<?> get(List<String> sources, String target, CopyOptions options) throws IOException {
-    return plan(sources, this::path, target, Path::of, options);
+    return plan(sources, this::path, target, LocalNames::path, options);
   }
 
   private Plan<?> plan(
@@ -217,10 +218,10 @@ final class FrangipaniFiles implements RemoteFiles {
   }
 
   private static Item item(Copy.Step step) {
-    String from = step.from().map(Path::toString).orElse(STANDARD);
+    String from = step.from().map(LocalNames::text).orElse(STANDARD);
     boolean folder = step.kind() == FileKind.DIRECTORY;
     return new Item(
-        from, step.to().toString(), folder, step.kind() == FileKind.SYMLINK, step.bytes());
+        from, LocalNames.text(step.to()), folder, step.kind() == FileKind.SYMLINK, step.bytes());
   }
 
   @Override

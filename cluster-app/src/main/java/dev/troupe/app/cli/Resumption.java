@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.DraftNames;
+import dev.troupe.app.LocalNames;
 import dev.troupe.app.cli.RemoteFiles.Item;
 import dev.troupe.app.frangipani.FileTrees;
 import dev.troupe.app.gfs.Progress;
@@ -31,7 +32,8 @@ record Resumption(RemoteFiles files, boolean put) {
   boolean hasMade(String target, String source, boolean force) throws IOException {
     String inner =
         FileCommand.inside(
-            target, put ? Path.of(source).toAbsolutePath().normalize().toString() : source);
+            target,
+            put ? LocalNames.text(LocalNames.path(source).toAbsolutePath().normalize()) : source);
     Optional<Set<String>> all = names(source, put);
     Optional<Set<String>> there = names(target, !put);
     if (all.isEmpty() || there.isEmpty() || target.endsWith("/") || inner.equals(target)) {
@@ -68,10 +70,11 @@ record Resumption(RemoteFiles files, boolean put) {
   /** Returns the names in a folder without the drafts, or nothing if the path is no folder. */
   private Optional<Set<String>> names(String path, boolean local) throws IOException {
     Set<String> names = new HashSet<>();
-    if (local ? !Files.isDirectory(Path.of(path)) : !files.isFolder(path)) {
+    if (local ? !Files.isDirectory(LocalNames.path(path)) : !files.isFolder(path)) {
       return Optional.empty();
     } else if (local) {
-      FileTrees.children(Path.of(path)).forEach(file -> names.add(file.getFileName().toString()));
+      FileTrees.children(LocalNames.path(path))
+          .forEach(file -> names.add(LocalNames.text(file.getFileName())));
     } else {
       files.list(path, entry -> names.add(FileCommand.name(entry.path("path").asText())));
     }
@@ -87,7 +90,7 @@ record Resumption(RemoteFiles files, boolean put) {
     if (item.folder() || item.from().equals(Upload.STANDARD)) {
       return false;
     }
-    Path local = Path.of(put ? item.from() : item.to());
+    Path local = LocalNames.path(put ? item.from() : item.to());
     String remote = put ? item.to() : item.from();
     ObjectNode entry =
         (put || item.link() ? files.find(remote, NOFOLLOW_LINKS) : files.find(remote)).orElse(null);
@@ -95,8 +98,8 @@ record Resumption(RemoteFiles files, boolean put) {
       return false;
     } else if (item.link()) { // a copy of a link loses a final '/', and Path.of drops it too
       return Files.isSymbolicLink(local)
-          && Path.of(Files.readSymbolicLink(local).toString())
-              .equals(Path.of(entry.path("target").asText()));
+          && LocalNames.path(LocalNames.text(Files.readSymbolicLink(local)))
+              .equals(LocalNames.path(entry.path("target").asText()));
     } else if (!Files.isRegularFile(local) || (!put && Files.isSymbolicLink(local))) {
       return false;
     }

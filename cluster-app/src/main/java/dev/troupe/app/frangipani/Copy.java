@@ -90,8 +90,8 @@ public final class Copy {
     } else if (options.recursive()) {
       add(new Step(Optional.of(from), to, FileKind.DIRECTORY, 0));
       for (Path child : FileTrees.children(from)) {
-        LocalNames.checked(child);
-        add(child, to.resolve(child.getFileName().toString()), NOFOLLOW_LINKS);
+        String name = LocalNames.text(child.getFileName());
+        add(child, to.resolve(LocalNames.path(to.getFileSystem(), name)), NOFOLLOW_LINKS);
       }
     } else {
       throw CommandFailure.usage(from + " is a folder: -r copies it with all that is in it");
@@ -163,10 +163,10 @@ public final class Copy {
 
   private void draft(Step step, Progress progress) throws IOException {
     if (step.kind() == FileKind.SYMLINK) {
-      String target = Files.readSymbolicLink(step.from().orElseThrow()).toString();
+      String target = LocalNames.text(Files.readSymbolicLink(step.from().orElseThrow()));
       drafts.begin(
           step.to(),
-          draft -> Files.createSymbolicLink(draft, draft.getFileSystem().getPath(target)));
+          draft -> Files.createSymbolicLink(draft, LocalNames.path(draft.getFileSystem(), target)));
     } else {
       try (InputStream in =
           step.from().isPresent() ? Files.newInputStream(step.from().get()) : System.in) {

@@ -83,10 +83,21 @@ public record Entries(FrangipaniClient client) {
         Json.MAPPER
             .createObjectNode()
             .put("path", path.toString())
-            .put("kind", link ? "link" : file.kind() == FileKind.FILE ? "file" : "folder")
+            .put("kind", word(file.kind()))
             .put("length", file.size())
             .put("mode", String.format(Locale.ROOT, "%04o", file.mode()))
             .put("modified", file.modified().toString());
     return link ? entry.put("target", Files.readSymbolicLink(path).toString()) : entry;
+  }
+
+  private static String word(FileKind kind) {
+    return switch (kind) {
+      case FILE -> "file";
+      case DIRECTORY -> "folder";
+      case SYMLINK -> "link";
+      case FIFO -> "fifo";
+      case SOCKET -> "socket";
+      case CHARACTER_DEVICE, BLOCK_DEVICE -> "device";
+    };
   }
 }

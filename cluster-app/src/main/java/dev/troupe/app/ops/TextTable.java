@@ -2,13 +2,16 @@ package dev.troupe.app.ops;
 
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Rows in columns, for a terminal. */
 @InternalApi
 public final class TextTable {
-  private static final Pattern HIDDEN = Pattern.compile("[\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069]");
+  private static final Pattern HIDDEN =
+      Pattern.compile("[\\p{Cc}\\p{Cs}\\u2028-\\u202e\\u2066-\\u2069]");
+  private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
 
   /** A longer cell shifts the rest of its own row, rather than widening all rows. */
   private static final int WIDEST = 120;
@@ -35,6 +38,14 @@ public final class TextTable {
       text.append(line.toString().stripTrailing()).append('\n');
     }
     return text.toString();
+  }
+
+  /** Spells out lone surrogates, as JSON does. A name has them for bytes that are not UTF-8. */
+  @InternalApi
+  public static String encodable(String text) {
+    return LONE_SURROGATE
+        .matcher(text)
+        .replaceAll(found -> Matcher.quoteReplacement(visible(found.group())));
   }
 
   /** Spells out the characters that would steer a terminal. */

@@ -1,5 +1,7 @@
 package dev.troupe.app.node;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,8 +19,12 @@ import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.StatusClient;
+import dev.troupe.frangipani.FileKind;
 import dev.troupe.frangipani.FrangipaniClient;
+import dev.troupe.frangipani.NameBytes;
+import dev.troupe.frangipani.SpecialCalls;
 import dev.troupe.frangipani.WorkstationStatus;
+import dev.troupe.frangipani.cluster.FrangipaniNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,12 +32,18 @@ import java.io.PrintWriter;
 import java.io.SequenceInputStream;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -132,6 +144,47 @@ class FsCommandsTest {
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     assertThat(Files.getPosixFilePermissions(file))
         .isEqualTo(PosixFilePermissions.fromString("rw-rw-rw-"));
+  }
+
+  @Test
+  void namesThatAreNotUtf8KeepTheirBytesBothWays() throws IOException {
+    URI folder = Files.createDirectory(here.resolve("latin")).toUri();
+    Files.writeString(Path.of(URI.create(folder + "caf%E9")), "one");
+    Files.writeString(Path.of(URI.create(folder + "caf%E8")), "two");
+    troupe(0, "fs put -r ~/latin /latin");
+    assertThat(troupe(0, "fs ls /latin")).contains("/latin/caf\\udce8", "/latin/caf\\udce9");
+    troupe(0, "fs get -r /latin ~/back");
+    assertThat(Path.of(URI.create(here.toUri() + "back/caf%E9"))).hasContent("one");
+    assertThat(Path.of(URI.create(here.toUri() + "back/caf%E8"))).hasContent("two");
+    troupe(0, "fs rm -r /latin");
+  }
+
+  @Test
+  void aRestoreBringsBackDevicesAttributesNamesAndHoles() throws IOException {
+    FrangipaniNode node = FrangipaniNode.get(nodes.system(1));
+    SpecialCalls calls = new SpecialCalls(node.client());
+    String latin = NameBytes.decode(new byte[] {(byte) 0xE9});
+    Map<String, ByteString> xattrs = Map.of("user." + latin, ByteString.fromInts(0, 255));
+    Path home = Files.createDirectory(node.files().getPath("/home"));
+    try (FileChannel sparse = FileChannel.open(home.resolve(latin), CREATE, WRITE)) {
+      sparse.write(ByteBuffer.wrap(new byte[] {1}), 3 << 16);
+    }
+    node.client().await(fs -> calls.mknod("/home/disk", FileKind.BLOCK_DEVICE, 0640, 0x801));
+    node.client().await(fs -> calls.addXattrs("/home", xattrs));
+    node.client().await(fs -> calls.addXattrs("/home/" + latin, xattrs));
+    node.client().await(fs -> fs.sync());
+    troupe(0, "backup --only frangipani ~/bak");
+    troupe(0, "restore ~/bak --path /home --to /back");
+    Files.copy(node.files().getPath("/back/disk"), home.resolve("copy"));
+
+    assertThat(Files.readAttributes(home.resolve("copy"), "unix:mode,rdev,isOther"))
+        .isEqualTo(Map.of("mode", 060640, "rdev", 0x801L, "isOther", true));
+    assertThat(node.client().await(fs -> fs.stat("/back/" + latin, false)).allocated()).isOne();
+    for (String path : List.of("/back", "/back/" + latin)) {
+      Map<String, ByteString> found = node.client().await(fs -> calls.xattrs(path, false));
+      assertThat(found).isEqualTo(xattrs);
+    }
+    troupe(0, "fs rm -r /home /back");
   }
 
   @Test

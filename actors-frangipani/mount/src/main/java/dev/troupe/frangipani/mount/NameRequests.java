@@ -1,16 +1,17 @@
 package dev.troupe.frangipani.mount;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.FileKind;
+import dev.troupe.frangipani.NameBytes;
 import dev.troupe.frangipani.Vfs;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Serves the requests about the names in directories. */
 record NameRequests(Vfs vfs, Replies replies, Structs structs) {
   private static final int RENAME_NOREPLACE = 1;
+  private static final int S_IFMT = 0170000;
 
   void lookup(Request in) {
     replies.answer(in, vfs.lookup(in.node(), in.name()), structs::entry);
@@ -32,19 +33,23 @@ record NameRequests(Vfs vfs, Replies replies, Structs structs) {
 
   void mknod(Request in) {
     int mode = in.int32();
-    if ((mode & Structs.S_IFMT) != Structs.S_IFREG) {
-      throw in.refusal(Errno.EPERM, "FIFOs, sockets and devices cannot be stored");
-    }
-    make(in.skip(12), FileKind.FILE, mode);
+    int device = in.int32();
+    FileKind kind =
+        Stream.of(FileKind.values())
+            .filter(it -> it.type() == (mode & S_IFMT) && (it.isSpecial() || it == FileKind.FILE))
+            .findFirst()
+            .orElseThrow(() -> in.refusal(Errno.EINVAL, "mknod makes no such kind of file"));
+    make(in.skip(8), kind, mode, device);
   }
 
   void mkdir(Request in) {
     int mode = in.int32();
-    make(in.skip(4), FileKind.DIRECTORY, mode);
+    make(in.skip(4), FileKind.DIRECTORY, mode, 0);
   }
 
-  private void make(Request in, FileKind kind, int mode) {
-    replies.answer(in, vfs.make(in.node(), in.name(), kind, mode, in.user()), structs::entry);
+  private void make(Request in, FileKind kind, int mode, int device) {
+    replies.answer(
+        in, vfs.make(in.node(), in.name(), kind, mode, device, in.user()), structs::entry);
   }
 
   void symlink(Request in) {
@@ -52,7 +57,7 @@ record NameRequests(Vfs vfs, Replies replies, Structs structs) {
   }
 
   void readLink(Request in) {
-    replies.answer(in, vfs.readLink(in.node()), (out, target) -> out.put(target.getBytes(UTF_8)));
+    replies.answer(in, vfs.readLink(in.node()), (out, target) -> out.put(NameBytes.encode(target)));
   }
 
   void link(Request in) {

@@ -28,6 +28,10 @@ enum Opcode {
   STATFS(17),
   RELEASE(18),
   FSYNC(20),
+  SETXATTR(21),
+  GETXATTR(22),
+  LISTXATTR(23),
+  REMOVEXATTR(24),
   FLUSH(25),
   INIT(26),
   OPENDIR(27),
@@ -40,7 +44,9 @@ enum Opcode {
   CREATE(35),
   INTERRUPT(36),
   BATCH_FORGET(42),
-  RENAME2(45);
+  FALLOCATE(43),
+  RENAME2(45),
+  LSEEK(46);
 
   private static final Map<Integer, Opcode> BY_NUMBER =
       Stream.of(values()).collect(Collectors.toMap(opcode -> opcode.number, opcode -> opcode));

@@ -1,14 +1,12 @@
 package dev.troupe.frangipani.mount;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
+import dev.troupe.frangipani.NameBytes;
 import dev.troupe.frangipani.Vfs;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /**
  * A message of the kernel.
@@ -68,11 +66,7 @@ record Request(Opcode opcode, long unique, long node, Vfs.User user, int thread,
     }
     byte[] bytes = new byte[length];
     body.get(start, bytes);
-    String name = new String(bytes, UTF_8);
-    if (!Arrays.equals(bytes, name.getBytes(UTF_8))) {
-      throw refusal(Errno.EILSEQ, "a name is UTF-8");
-    }
-    return name;
+    return NameBytes.decode(bytes);
   }
 
   FrangipaniException refusal(Errno errno, String why) {

@@ -2,7 +2,9 @@ package dev.troupe.frangipani.mount;
 
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.FrangipaniClient;
+import dev.troupe.frangipani.HoleCalls;
 import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.XattrCalls;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -15,6 +17,8 @@ final class Session {
   private final ReadRequests reads;
   private final AttributeRequests attributes;
   private final LockRequests locks;
+  private final XattrRequests xattrs;
+  private final HoleRequests holes;
   private final boolean snapshot;
   private final Consumer<String> log;
 
@@ -38,6 +42,8 @@ final class Session {
     reads = new ReadRequests(vfs, replies, files, notifications);
     attributes = new AttributeRequests(vfs, replies, structs, files);
     locks = new LockRequests(vfs, replies, files, notifications);
+    xattrs = new XattrRequests(new XattrCalls(vfs), replies);
+    holes = new HoleRequests(new HoleCalls(vfs), replies, files);
     snapshot = client.isReadOnly();
   }
 
@@ -70,6 +76,12 @@ final class Session {
       case GETATTR -> attributes.get(request);
       case SETATTR -> attributes.set(request);
       case STATFS -> attributes.usage(request);
+      case GETXATTR -> xattrs.get(request);
+      case LISTXATTR -> xattrs.list(request);
+      case SETXATTR -> xattrs.set(request);
+      case REMOVEXATTR -> xattrs.remove(request);
+      case FALLOCATE -> holes.allocate(request);
+      case LSEEK -> holes.seek(request);
       case CREATE -> files.create(request);
       case OPEN, OPENDIR -> files.open(request);
       case READ -> reads.read(request);

@@ -1,9 +1,7 @@
 package dev.troupe.frangipani.mount;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.troupe.frangipani.FileKind;
 import dev.troupe.frangipani.FileStatus;
+import dev.troupe.frangipani.NameBytes;
 import dev.troupe.frangipani.Vfs;
 import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.petal.Usage;
@@ -20,10 +18,6 @@ import java.util.List;
  *     programs and SFTP. Otherwise an ordinary account could write nowhere
  */
 record Structs(Vfs.User mounter) {
-  static final int S_IFMT = 0170000;
-  static final int S_IFREG = 0100000;
-  private static final int S_IFDIR = 0040000;
-  private static final int S_IFLNK = 0120000;
   private static final long NANOS = 1_000_000_000;
   private static final int SECTOR = 512;
   private static final int FRAGMENT = 4096;
@@ -45,27 +39,29 @@ record Structs(Vfs.User mounter) {
   }
 
   private void status(ByteBuffer out, FileStatus file) {
-    out.putLong(file.inode()).putLong(file.size()).putLong((file.size() + SECTOR - 1) / SECTOR);
+    out.putLong(file.inode())
+        .putLong(file.size())
+        .putLong((file.allocated() + SECTOR - 1) / SECTOR);
     List<Instant> times = List.of(file.accessed(), file.modified(), file.changed());
     times.forEach(time -> out.putLong(time.getEpochSecond()));
     times.forEach(time -> out.putInt(time.get(ChronoField.NANO_OF_SECOND)));
-    out.putInt(type(file.kind()) | file.mode()).putInt(file.links());
+    out.putInt(file.kind().type() | file.mode()).putInt(file.links());
     out.putInt(file.uid() == 0 ? mounter.uid() : file.uid());
     out.putInt(file.gid() == 0 ? mounter.gid() : file.gid());
-    out.putInt(0).putInt(Blocks.SIZE).putInt(0);
+    out.putInt(file.device()).putInt(Blocks.SIZE).putInt(0);
   }
 
   /** As many {@code fuse_dirent} as fit. */
   static void listing(ByteBuffer out, List<Vfs.Listed> entries, int size) {
     int end = out.position() + size;
     for (Vfs.Listed listed : entries) {
-      byte[] name = listed.entry().name().getBytes(UTF_8);
+      byte[] name = NameBytes.encode(listed.entry().name());
       int padded = (name.length + 7) & ~7;
       if (out.position() + DIRENT_BYTES + padded > end) {
         return;
       }
       out.putLong(listed.entry().inode()).putLong(listed.offset());
-      out.putInt(name.length).putInt(type(listed.entry().kind()) >> 12);
+      out.putInt(name.length).putInt(listed.entry().kind().type() >> 12);
       out.put(Arrays.copyOf(name, padded));
     }
   }
@@ -75,13 +71,5 @@ record Structs(Vfs.User mounter) {
     long free = Math.max(0, usage.available()) / FRAGMENT;
     out.putLong(usage.used() / FRAGMENT + free).putLong(free).putLong(free).putLong(0).putLong(0);
     out.putInt(FRAGMENT).putInt(NAME_MAX).putInt(FRAGMENT).put(new byte[28]);
-  }
-
-  private static int type(FileKind kind) {
-    return switch (kind) {
-      case FILE -> S_IFREG;
-      case DIRECTORY -> S_IFDIR;
-      case SYMLINK -> S_IFLNK;
-    };
   }
 }

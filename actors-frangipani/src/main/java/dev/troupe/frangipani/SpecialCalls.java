@@ -1,0 +1,32 @@
+package dev.troupe.frangipani;
+
+import dev.troupe.frangipani.lock.Mode;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.util.ByteString;
+
+/** A workstation's calls by path for special files and extended attributes, as copies need them. */
+@InternalApi
+public record SpecialCalls(FrangipaniClient client) {
+  /** Makes a FIFO, a socket or a device. */
+  public CompletionStage<Void> mknod(String path, FileKind kind, int mode, int device) {
+    return client.change(path, tx -> NameRules.mknod(tx, path, kind, mode, device));
+  }
+
+  /** Returns all extended attributes by their names. */
+  public CompletionStage<Map<String, ByteString>> xattrs(String path, boolean followLink) {
+    return client.run(
+        path, tx -> Lookup.ofFile(tx, path, followLink, Mode.SHARED).existing().xattrs.byName());
+  }
+
+  /** Adds or replaces extended attributes. It does not follow a link. */
+  public CompletionStage<Void> addXattrs(String path, Map<String, ByteString> more) {
+    return client.change(
+        path,
+        tx -> {
+          Inode inode = Lookup.ofFile(tx, path, false, Mode.EXCLUSIVE).existing();
+          more.forEach((name, value) -> NameRules.setXattr(tx, inode, name, value));
+        });
+  }
+}
