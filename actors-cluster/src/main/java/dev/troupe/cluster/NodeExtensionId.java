@@ -1,5 +1,6 @@
 package dev.troupe.cluster;
 
+import dev.troupe.kryo.SupportedPekko;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
@@ -59,6 +60,7 @@ public final class NodeExtensionId<T extends Extension> extends ExtensionId<T> {
 
   @Override
   public T createExtension(ActorSystem<?> system) {
+    SupportedPekko.check(system);
     Start<T> other = chosen.remove(system.classicSystem());
     try {
       return (other == null ? usual : other).on(system);

@@ -1,6 +1,7 @@
 package dev.troupe.raft.lane;
 
 import com.typesafe.config.Config;
+import dev.troupe.kryo.SupportedPekko;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
@@ -25,6 +26,7 @@ final class CallerRunsConfigurator extends ExecutorServiceConfigurator {
   /** Called by Pekko. */
   CallerRunsConfigurator(Config config, DispatcherPrerequisites prerequisites) {
     super(config, prerequisites);
+    SupportedPekko.check(); // the remoting starts before any extension
     this.pool =
         new ForkJoinExecutorConfigurator(config.getConfig("fork-join-executor"), prerequisites);
     callers.add(prerequisites.settings().config().getString("pekko.io.tcp.selector-dispatcher"));

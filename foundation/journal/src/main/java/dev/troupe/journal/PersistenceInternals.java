@@ -1,6 +1,7 @@
 package dev.troupe.journal;
 
 import java.util.function.Function;
+import org.apache.pekko.Version;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.Persistence;
@@ -17,6 +18,7 @@ final class PersistenceInternals {
 
   @SuppressWarnings("ReturnValueIgnored") // A lookup throws if it finds nothing.
   static void check() {
+    PekkoCheck.check(Version.current());
     try {
       AsyncWriteJournal.class.getMethod("aroundReceive", PartialFunction.class, Object.class);
       AsyncWriteJournal.class.getMethod("preparePersistentBatch", Seq.class);

@@ -55,10 +55,25 @@ final class Queries {
           "max-buffer-size and refresh-interval of a read journal must be more than 0");
     }
     this.persistence = Persistence.get(system);
-    this.slices = new SliceIndexBuilder(system, reader, persistenceIds(false));
+    this.slices = new SliceIndexBuilder(system, reader, allIds(false));
+  }
+
+  StreamReader reader() {
+    return reader;
   }
 
   Source<String, NotUsed> persistenceIds(boolean live) {
+    OwnIds own = new OwnIds(reader, codec, system.dispatcher());
+    return allIds(live)
+        .mapAsync(
+            1,
+            id ->
+                Stages.unwrapped(
+                    own.contains(id).thenApply(is -> is ? List.<String>of() : List.of(id))))
+        .mapConcat(ids -> ids);
+  }
+
+  private Source<String, NotUsed> allIds(boolean live) {
     return pages(Streams.ids(), new Span(1, Long.MAX_VALUE), live)
         .mapConcat(read -> read.page().entries())
         .map(entry -> new String(entry.bytes(), StandardCharsets.UTF_8));
@@ -96,6 +111,7 @@ final class Queries {
     return Source.single(entityType)
         .mapAsync(1, type -> Stages.unwrapped(slices.complete(type).thenApply(done -> type)))
         .flatMapConcat(complete -> events(runs))
+        .filterNot(event -> OwnIds.isOwn(event.persistenceId(), event.event()))
         .map(event -> typed(event, event.offset()));
   }
 

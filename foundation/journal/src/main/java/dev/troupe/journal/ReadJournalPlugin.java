@@ -3,15 +3,15 @@ package dev.troupe.journal;
 import com.typesafe.config.Config;
 import org.apache.pekko.actor.ExtendedActorSystem;
 
-/** The read journal plugin {@code troupe.read-journal}: queries of the node's data folder. */
+/** The read journal plugin {@code troupe.read-journal}: queries of the application's journal. */
 public final class ReadJournalPlugin extends StreamReadJournalProvider {
 
   /** Started by Pekko, with the section {@code troupe.read-journal}. */
   public ReadJournalPlugin(ExtendedActorSystem system, Config config) {
-    super(
-        system,
-        config,
-        new FolderStreams(
-            system, system.settings().config().getConfig(config.getString("write-plugin"))));
+    this(system, QueriedJournal.of(system, config));
+  }
+
+  private ReadJournalPlugin(ExtendedActorSystem system, QueriedJournal journal) {
+    super(system, journal.settings(), journal.reader());
   }
 }

@@ -33,7 +33,8 @@ import org.apache.pekko.stream.javadsl.Source;
  * the type's first query come entity by entity, and not in the order in which they were stored.
  *
  * <p>An offset by slices is valid for any range of slices. Ids without a {@code |} have the type
- * {@code ""}. {@code persistenceIds} also lists ids whose events are all deleted.
+ * {@code ""}. {@code persistenceIds} also lists ids whose events are all deleted. It leaves out
+ * those of Troupe's own systems, as the queries by slices do.
  */
 public final class TroupeReadJournal
     implements PersistenceIdsQuery,
@@ -46,13 +47,19 @@ public final class TroupeReadJournal
         CurrentEventsBySliceQuery,
         EventTimestampQuery,
         LoadEventQuery {
-  /** The plugin id of the queries of the local journal. */
+  /**
+   * The plugin id. It reads the replicated journal if that is the default, and else the local one.
+   */
   public static final String IDENTIFIER = "troupe.read-journal";
 
   private final Queries queries;
 
   TroupeReadJournal(Queries queries) {
     this.queries = queries;
+  }
+
+  StreamReader reader() {
+    return queries.reader();
   }
 
   @Override

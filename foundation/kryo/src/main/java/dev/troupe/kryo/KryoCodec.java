@@ -54,6 +54,7 @@ public final class KryoCodec {
 
   /** A codec with the table of this system, which can write its actor references. */
   public static KryoCodec of(ClassicActorSystemProvider provider) {
+    SupportedPekko.check(provider);
     ExtendedActorSystem system = (ExtendedActorSystem) provider.classicSystem();
     KryoSettings settings = KryoSettings.of(system.settings().config());
     ClassLoader classes = system.dynamicAccess().classLoader();

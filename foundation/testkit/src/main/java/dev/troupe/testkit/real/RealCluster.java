@@ -2,6 +2,7 @@ package dev.troupe.testkit.real;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.kryo.SupportedPekko;
 import dev.troupe.testkit.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,6 +86,7 @@ public final class RealCluster implements AutoCloseable {
 
   /** Prepares nodes of these names, whose folders are made in the given one. */
   public static Builder of(Path folder, String... names) {
+    SupportedPekko.check();
     return new Builder(folder, List.of(names));
   }
 

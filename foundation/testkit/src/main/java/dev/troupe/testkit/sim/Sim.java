@@ -1,6 +1,7 @@
 package dev.troupe.testkit.sim;
 
 import com.typesafe.config.Config;
+import dev.troupe.kryo.SupportedPekko;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -50,6 +51,7 @@ public final class Sim implements AutoCloseable {
 
   /** A simulation with settings of its own. */
   public static Sim seeded(long seed, SimSettings settings) {
+    SupportedPekko.check();
     return new Sim(seed, settings);
   }
 
