@@ -149,7 +149,7 @@ public final class ClusterNode implements Extension {
     return groups;
   }
 
-  /** By which the other nodes know it, for as long as its folder lasts. */
+  /** By which the other nodes know it, for as long as its folder lasts, at any address. */
   public String name() {
     return settings.name();
   }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.cluster.voters.KnownVoters;
 import dev.troupe.journal.FolderLock;
+import dev.troupe.raft.ApplicationSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,8 +52,8 @@ public record ClusterSettings(
     this(name, data, voters, joins, new KnownVoters(0, voters, Set.of()));
   }
 
-  void note(KnownVoters now) {
-    NodeIdentity.note(data.resolve(FOLDER), now);
+  boolean note(KnownVoters now) {
+    return NodeIdentity.note(data.resolve(FOLDER), now);
   }
 
   /** Whether this node has a member in the groups, as a voter or a learner. */
@@ -69,6 +70,11 @@ public record ClusterSettings(
     return !named(system).isEmpty();
   }
 
+  /** Whether the settings name this voter with the address at which it runs. */
+  public boolean isNamedAt(ActorSystem<?> system) {
+    return system.address().toString().equals(named(system).get(name));
+  }
+
   /** Reads and checks the settings, locks the folder, and notes there what must not change. */
   static ClusterSettings of(ActorSystem<?> system) throws IOException {
     Config config = system.settings().config();
@@ -82,6 +88,8 @@ public record ClusterSettings(
     if (config.getString(SECTION + "data").isBlank()) {
       throw new ConfigException.BadValue(SECTION + "data", "must name this node's folder");
     }
+    ApplicationSettings.check(system);
+    EarlyStart.requireListed(config);
     Path data = Path.of(config.getString(SECTION + "data")).toAbsolutePath();
     Path own = data.resolve(FOLDER);
     lockUntilEnd(system, own);
@@ -90,8 +98,14 @@ public record ClusterSettings(
     if (voters.isEmpty()) {
       voters = kept.map(NodeIdentity::voters).orElseGet(() -> seeds(system));
     }
-    String name = name(system, voters, kept);
-    KnownVoters known = known(kept, voters, config.getBoolean(JOINS));
+    String self = system.address().toString();
+    Optional<KnownVoters> decided = decided(kept, config.getBoolean(JOINS));
+    String name =
+        decided.isPresent() ? nameOr(config, kept.get().name()) : firstName(system, voters, kept);
+    KnownVoters known =
+        decided.isPresent()
+            ? withChanges(decided.get(), kept.get(), voters, self)
+            : new KnownVoters(0, voters, Set.of());
     NodeIdentity identity = new NodeIdentity(name, voters, Optional.of(known));
     if (kept.isPresent() && !kept.get().name().equals(identity.name())) {
       throw new ConfigException.BadValue(
@@ -102,21 +116,31 @@ public record ClusterSettings(
     if (!kept.equals(Optional.of(identity))) {
       identity.write(own);
     }
-    return new ClusterSettings(name, data, voters, config.getBoolean(JOINS), known)
+    SortedMap<String, String> located = new TreeMap<>(voters);
+    located.replaceAll(known.voters()::getOrDefault);
+    located.replace(name, self);
+    return new ClusterSettings(name, data, located, config.getBoolean(JOINS), known)
         .withLateMember(system);
   }
 
   /** A founder's folder of 08f2418d has its groups already, so its voters are no mere proposal. */
-  private static KnownVoters known(
-      Optional<NodeIdentity> kept, SortedMap<String, String> voters, boolean joins) {
+  private static Optional<KnownVoters> decided(Optional<NodeIdentity> kept, boolean joins) {
     Optional<KnownVoters> ofRelease =
         kept.filter(it -> !joins && it.voters().containsKey(it.name()))
             .map(it -> new KnownVoters(1, it.voters(), Set.of()));
-    return kept.flatMap(NodeIdentity::known)
-        .or(() -> ofRelease)
-        .filter(it -> it.epoch() > 0)
-        .map(it -> it.at(voters))
-        .orElseGet(() -> new KnownVoters(0, voters, Set.of()));
+    return kept.flatMap(NodeIdentity::known).or(() -> ofRelease).filter(it -> it.epoch() > 0);
+  }
+
+  /**
+   * Takes the addresses that the settings have changed since the last start, so that a copy of a
+   * cluster never speaks to the original. A voter that has stayed hears of moves from the others.
+   */
+  private static KnownVoters withChanges(
+      KnownVoters known, NodeIdentity kept, Map<String, String> voters, String self) {
+    Map<String, String> changed = new TreeMap<>(voters);
+    changed.entrySet().removeAll(kept.voters().entrySet());
+    changed.remove(kept.name());
+    return self.equals(known.voters().get(kept.name())) ? known : known.at(changed);
   }
 
   /**
@@ -125,12 +149,6 @@ public record ClusterSettings(
    */
   private ClusterSettings withLateMember(ActorSystem<?> system) {
     String self = system.address().toString();
-    String asVoter = known.voters().getOrDefault(name, self);
-    if (!asVoter.equals(self)) {
-      throw new ConfigException.BadValue(
-          VOTERS,
-          "the cluster has the voter %s at %s, but it runs at %s".formatted(name, asVoter, self));
-    }
     List<String> seeds = system.settings().config().getStringList(SEEDS);
     boolean isSeed = named(system).isEmpty() && seeds.size() <= MOST_SEEDS && seeds.contains(self);
     if (isVoter() || !(joins || isSeed || known.voters().containsKey(name))) {
@@ -203,19 +221,24 @@ public record ClusterSettings(
     return address.get();
   }
 
-  private static String name(
+  private static String nameOr(Config config, String auto) {
+    String given = config.getString(SECTION + "name");
+    return given.equals("auto") ? auto : checked(SECTION + "name", given);
+  }
+
+  /** Until a folder knows the cluster's voters, name and address must agree with the settings. */
+  private static String firstName(
       ActorSystem<?> system, SortedMap<String, String> voters, Optional<NodeIdentity> kept) {
     String key = SECTION + "name";
     String self = system.address().toString();
     Optional<String> asVoter =
         voters.keySet().stream().filter(name -> voters.get(name).equals(self)).findFirst();
-    String given = system.settings().config().getString(key);
     String name =
-        given.equals("auto")
-            ? asVoter
+        nameOr(
+            system.settings().config(),
+            asVoter
                 .or(() -> kept.map(NodeIdentity::name))
-                .orElseGet(() -> nameOf(system.address()))
-            : checked(key, given);
+                .orElseGet(() -> nameOf(system.address())));
     if (asVoter.isPresent() && !asVoter.get().equals(name)) {
       throw new ConfigException.BadValue(
           key, "must be auto or %s, the voter at %s".formatted(asVoter.get(), self));

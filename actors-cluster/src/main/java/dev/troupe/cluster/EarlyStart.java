@@ -1,8 +1,9 @@
 package dev.troupe.cluster;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import dev.troupe.raft.ApplicationSettings;
 import dev.troupe.replicated.AutoStart;
-import java.util.Optional;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
@@ -26,26 +27,37 @@ public final class EarlyStart extends AbstractExtensionId<Extension>
   @Override
   public Extension createExtension(ExtendedActorSystem system) {
     Config config = system.settings().config();
-    if (system.settings().HasCluster()
-        && !config.getString(ClusterSettings.SECTION + "data").isBlank()) {
-      usable(system).filter(node -> startsJournal(config)).ifPresent(ClusterNode::startJournal);
+    if (config.getString("pekko.persistence.journal.plugin").equals("troupe.journal")) {
+      ApplicationSettings.requireFolders(config);
+    }
+    boolean hasFolder = !config.getString(ClusterSettings.SECTION + "data").isBlank();
+    if (hasFolder && system.settings().HasCluster()) {
+      if (AutoStart.isWanted(config)) {
+        ClusterNode.get(system).startJournal();
+      } else {
+        startIfUsed(system);
+      }
     }
     return new Extension() {};
   }
 
-  private static boolean startsJournal(Config config) {
-    return config.getStringList("pekko.extensions").contains(AutoStart.class.getName());
+  /** Without it a node with data could stay silent while the others found its groups anew. */
+  static void requireListed(Config config) {
+    String list = "pekko.library-extensions";
+    if (!config.getStringList(list).contains(EarlyStart.class.getName())) {
+      throw new ConfigException.BadValue(
+          list,
+          "lacks %s: add to the list with += instead of =".formatted(EarlyStart.class.getName()));
+    }
   }
 
-  private static Optional<ClusterNode> usable(ExtendedActorSystem system) {
-    Config config = system.settings().config();
+  private static void startIfUsed(ExtendedActorSystem system) {
     try {
-      return startsJournal(config) || ClusterSettings.hasUsedFolder(config)
-          ? Optional.of(ClusterNode.get(system))
-          : Optional.empty();
+      if (ClusterSettings.hasUsedFolder(system.settings().config())) {
+        var unused = ClusterNode.get(system);
+      }
     } catch (RuntimeException e) { // the application's own call gets it again
       system.log().warning("Troupe cannot start on this member: {}", e.getMessage());
-      return Optional.empty();
     }
   }
 }

@@ -53,12 +53,15 @@ final class KnownMembers {
 
   /**
    * The nodes by name. One that came back at another port is there twice until the cluster has
-   * given up the old one: then it is the one that is alive, or else the younger.
+   * given up the old one: then it is the one that is alive. Of two living ones the older keeps the
+   * name, and of two silent ones the younger.
    */
   SortedMap<String, Node> nodes() {
     List<Member> bestLast =
         members.values().stream()
-            .sorted(Comparator.comparing(this::isReachable).thenComparing(Member::upNumber))
+            .sorted(
+                Comparator.comparing(this::isReachable)
+                    .thenComparingInt(it -> isReachable(it) ? -it.upNumber() : it.upNumber()))
             .toList();
     SortedMap<String, Node> nodes = new TreeMap<>();
     bestLast.forEach(member -> node(member).ifPresent(node -> nodes.put(node.name(), node)));

@@ -41,7 +41,8 @@ record NodeIdentity(String name, SortedMap<String, String> voters, Optional<Know
                     addresses(noted, "current"),
                     Set.copyOf(noted.getStringList("groups")),
                     Set.copyOf(names(noted, "lineage")),
-                    names(noted, "met")))
+                    names(noted, "met"),
+                    generations(noted)))
             : Optional.empty();
     return Optional.of(
         new NodeIdentity(noted.getString("name"), addresses(noted, "voters"), known));
@@ -57,14 +58,27 @@ record NodeIdentity(String name, SortedMap<String, String> voters, Optional<Know
     return all;
   }
 
-  /** A full disk ends no node: after a restart it asks the others again. */
-  static void note(Path folder, KnownVoters now) {
+  private static Map<String, Long> generations(Config noted) {
+    Map<String, Long> all = new TreeMap<>();
+    if (noted.hasPath("generations")) {
+      noted
+          .getObject("generations")
+          .unwrapped()
+          .forEach((name, number) -> all.put(name, ((Number) number).longValue()));
+    }
+    return all;
+  }
+
+  /** False on a full disk, which ends no node: after a restart it asks the others again. */
+  static boolean note(Path folder, KnownVoters now) {
     try {
       NodeIdentity kept = read(folder).orElseThrow(() -> new IOException(FILE + " is missing"));
       new NodeIdentity(kept.name, kept.voters, Optional.of(now)).write(folder);
+      return true;
     } catch (IOException e) {
       LoggerFactory.getLogger(NodeIdentity.class)
           .warn("cannot note the voters in {}: {}", folder, e.toString());
+      return false;
     }
   }
 
@@ -83,7 +97,9 @@ record NodeIdentity(String name, SortedMap<String, String> voters, Optional<Know
                     "lineage",
                     it.lineage(),
                     "met",
-                    it.met())));
+                    it.met(),
+                    "generations",
+                    it.generations())));
     String json = ConfigValueFactory.fromMap(all).render(ConfigRenderOptions.concise());
     TextFile.replace(folder.resolve(FILE), json + "\n");
   }

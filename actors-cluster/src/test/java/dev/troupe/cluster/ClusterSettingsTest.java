@@ -116,5 +116,7 @@ class ClusterSettingsTest {
         .hasMessageContaining("troupe.cluster.data");
     assertThatThrownBy(() -> read(port, "troupe.cluster.voters.n1 = nowhere"))
         .hasMessageContaining("'nowhere' is neither");
+    assertThatThrownBy(() -> read(port, voterElsewhere() + "pekko.library-extensions = []"))
+        .hasMessageContaining("with += instead of =");
   }
 }

@@ -3,6 +3,8 @@ package dev.troupe.replicated;
 import com.typesafe.config.ConfigException;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftNotice;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +67,7 @@ public final class ReplicatedGroup {
    */
   public static ReplicatedGroup get(ClassicActorSystemProvider provider) {
     ActorSystem<?> system = Adapter.toTyped(provider.classicSystem());
+    AutoStart.requireListed(system.settings().config());
     return Slot.ID
         .get(system)
         .start(system, () -> GroupSetup.of(system, ReplicatedSettings.of(system)));
@@ -161,6 +164,18 @@ public final class ReplicatedGroup {
   }
 
   private GroupAccess asClient() {
+    Path state =
+        Path.of(
+            system.settings().config().getString("troupe.raft.snapshot-dir"), settings().group());
+    if (Files.isDirectory(state)
+        && !system.settings().config().getString("troupe.journal.dir").isBlank()) {
+      system
+          .log()
+          .warn(
+              "{} holds a member's data, but troupe.replicated.members lacks {}: if the member has moved, name its new address there, and call Raft.addMember at another member",
+              state,
+              setup.transport().address());
+    }
     system
         .log()
         .info(

@@ -77,7 +77,8 @@ class RaftJournalTest {
 
   @Test
   void aCheckpointThatLacksAFileStopsTheMemberByName() throws IOException {
-    try (TestGroup group = new TestGroup(dir, 1, SHORT_LOG + "\npekko.extensions = []")) {
+    try (TestGroup group =
+        new TestGroup(dir, 1, SHORT_LOG + "\ntroupe.replicated.auto-start = off")) {
       TestProbe<RaftNotice.SnapshotTaken> taken =
           notices(group.node(0), RaftNotice.SnapshotTaken.class);
       Diary diary = new Diary(group.node(0), "a").add(noise(400_000));

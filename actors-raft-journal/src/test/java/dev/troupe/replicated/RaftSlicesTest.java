@@ -87,7 +87,7 @@ class RaftSlicesTest extends SlicesContract {
 
   @Test
   void slicesWaitForAMemberOfAnOlderVersionAndStatesDoNot(@TempDir Path dir) {
-    try (TestGroup group = new TestGroup(dir, 3, "pekko.extensions = []")) {
+    try (TestGroup group = new TestGroup(dir, 3, "troupe.replicated.auto-start = off")) {
       startWithoutAnnouncing(group.node(2));
       Stream.of(0, 1).forEach(node -> ReplicatedGroup.get(group.node(node)));
       new Diary(group.node(0), "Cart|a").add("1");

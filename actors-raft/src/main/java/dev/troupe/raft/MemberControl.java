@@ -10,6 +10,9 @@ import org.apache.pekko.annotation.InternalApi;
 /** Controls a node's member for a host that learns the voters only after the member's start. */
 @InternalApi
 public final class MemberControl {
+  /** The route to a member whose address another node has taken. */
+  public static final String NOWHERE = "";
+
   /** Runs on the member's thread, in whichever role it has. */
   sealed interface Request extends Command {
     Behavior<Command> at(Role role);
@@ -31,6 +34,11 @@ public final class MemberControl {
   /** Lets the member answer a node that neither its settings nor its log name. */
   public void introduce(String name, String address) {
     network.introduce(name, address);
+  }
+
+  /** These addresses count in place of the log's, until the next call. */
+  public void route(Map<String, String> addresses) {
+    network.route(addresses);
   }
 
   /**

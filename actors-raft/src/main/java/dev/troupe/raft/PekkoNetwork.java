@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.LoggerFactory;
 
 /**
  * A group's nodes by their addresses, over {@link Lanes} or else through Pekko's remoting. The
@@ -42,6 +43,9 @@ final class PekkoNetwork implements RaftNetwork {
   private final Map<String, ActorRef<Object>> clients = new ConcurrentHashMap<>();
   private final Map<String, Boolean> running = new ConcurrentHashMap<>();
   private final boolean thrifty;
+  private final MemberGate gate;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private volatile Map<String, String> routes = Map.of();
   private volatile boolean savesRounds;
 
   PekkoNetwork(
@@ -50,6 +54,7 @@ final class PekkoNetwork implements RaftNetwork {
       PekkoHub hub,
       Optional<Lanes> lanes,
       BooleanSupplier trustsLog) {
+    ApplicationSettings.requireRemoting(system, othersOf(spec));
     this.system = system;
     this.group = spec.group();
     this.self = spec.self();
@@ -60,10 +65,18 @@ final class PekkoNetwork implements RaftNetwork {
     this.remoting = RemotingWatch.of(system);
     this.whereabouts = new MemberAddresses(self, spec.members(), spec.joins());
     this.trustsLog = trustsLog;
+    this.gate = MemberGate.of(system);
     this.named = spec.members().keySet();
     resolve(spec.members());
     watchMembers();
     hub.starting();
+  }
+
+  private static List<String> othersOf(GroupSpec spec) {
+    return spec.members().keySet().stream()
+        .filter(name -> !name.equals(spec.self()))
+        .map(spec.members()::get)
+        .toList();
   }
 
   @Override
@@ -71,8 +84,30 @@ final class PekkoNetwork implements RaftNetwork {
     named = addresses.keySet();
     if (trustsLog.getAsBoolean()) {
       resolve(whereabouts.resolve(addresses));
+      warnIfMoved(addresses);
     }
     watchMembers();
+  }
+
+  private void warnIfMoved(Map<String, String> logged) {
+    if (!gate.isHosted() && whereabouts.hasMoved(logged) && !hasWarned.getAndSet(true)) {
+      LoggerFactory.getLogger(PekkoNetwork.class)
+          .warn(
+              "the log of group {} has {} at {}, but it runs at {}: unless all members have moved, it finds no leader until another member calls Raft.addMember with the new address",
+              group,
+              self,
+              logged.get(self),
+              system.address());
+    }
+  }
+
+  /** See {@link MemberControl#route}. */
+  void route(Map<String, String> now) {
+    if (!now.equals(routes)) {
+      routes = Map.copyOf(now);
+      resolve(now);
+      watchMembers();
+    }
   }
 
   /** See {@link MovableMember#locate}. */
@@ -101,14 +136,23 @@ final class PekkoNetwork implements RaftNetwork {
         (node, address) -> {
           if (!node.equals(self)) {
             // In one step, so that a node's references always belong to its address.
-            known.compute(node, (same, old) -> address.equals(old) ? old : refer(node, address));
+            known.compute(node, (same, old) -> move(node, old, routes.getOrDefault(node, address)));
           }
         });
   }
 
+  private String move(String node, String old, String address) {
+    if (address.equals(MemberControl.NOWHERE) || address.equals(system.address().toString())) {
+      members.remove(node);
+      clients.remove(node);
+      return null;
+    }
+    return address.equals(old) ? old : refer(node, address);
+  }
+
   /** See {@link MemberControl#introduce}. */
   void introduce(String node, String address) {
-    if (!node.equals(self)) {
+    if (!node.equals(self) && !routes.containsKey(node)) {
       known.computeIfAbsent(node, unknown -> refer(node, address));
     }
   }
@@ -199,6 +243,9 @@ final class PekkoNetwork implements RaftNetwork {
 
   @Override
   public void toMember(String node, Object message) {
+    if (!gate.isOpen()) {
+      return;
+    }
     // A leader of an older version cannot read this request, and would close the lane for it.
     boolean sent =
         !(message instanceof RaftMessage.TimeRequest)
@@ -229,7 +276,7 @@ final class PekkoNetwork implements RaftNetwork {
   @Override
   public void toMemberSoon(String node, Object message) {
     String address = known.get(node);
-    if (hub.isOn() && address != null && message instanceof RaftMessage beat) {
+    if (gate.isOpen() && hub.isOn() && address != null && message instanceof RaftMessage beat) {
       hub.send(address, group, beat);
     } else {
       toMember(node, message);
@@ -239,7 +286,7 @@ final class PekkoNetwork implements RaftNetwork {
   @Override
   public void toMemberWithBeat(String node, Object message) {
     String address = known.get(node);
-    if (!hub.isOn() && address != null && message instanceof RaftMessage beat) {
+    if (gate.isOpen() && !hub.isOn() && address != null && message instanceof RaftMessage beat) {
       hub.beat().tell(new SharedBeat.Carry(address, group, beat));
     } else {
       toMemberSoon(node, message);
@@ -257,7 +304,7 @@ final class PekkoNetwork implements RaftNetwork {
 
   @Override
   public void toClient(String node, Object message) {
-    if (!byLane(node, clientName(), message)) {
+    if (gate.isOpen() && !byLane(node, clientName(), message)) {
       tell(client(node), message);
     }
   }

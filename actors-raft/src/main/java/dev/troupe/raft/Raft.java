@@ -84,6 +84,7 @@ public final class Raft implements Extension {
   private final Set<String> stopped = new ConcurrentSkipListSet<>();
 
   private Raft(ActorSystem<?> system) {
+    ApplicationSettings.check(system);
     this.system = system;
     this.settings = RaftSettings.of(system.settings().config());
     this.budget = new NodeBudget(settings.node());

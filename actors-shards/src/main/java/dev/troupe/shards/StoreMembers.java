@@ -3,6 +3,7 @@ package dev.troupe.shards;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.MemberAddresses;
+import dev.troupe.raft.MemberGate;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftClock;
 import dev.troupe.raft.RaftStatus;
@@ -12,6 +13,7 @@ import dev.troupe.raft.kv.KvUsage;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,10 +61,15 @@ final class StoreMembers implements StorePart {
     // At once: a log that is still empty shows that the group may be new.
     Raft.get(system).status(FIRST_LOOK_LIMIT).thenAccept(part::look);
     StoreReport.serve(system, part::report);
-    part.own.startHost(part.store.known(), () -> part.addresses.resolve(part.members.voters()));
+    part.own.startHost(part.store.known(), part::votersToTell);
     var polling = Raft.get(system).followStatus(part::onStatus);
     node.atStop(polling::cancel);
     return part;
+  }
+
+  /** A heartbeat would draw this name's groups to a node that may be a copy. */
+  private Map<String, String> votersToTell() {
+    return MemberGate.of(node.system()).isOpen() ? addresses.resolve(members.voters()) : Map.of();
   }
 
   private void onStatus(List<RaftStatus> all) {

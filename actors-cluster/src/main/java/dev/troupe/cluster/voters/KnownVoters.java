@@ -22,6 +22,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param groups those that are known to have had a leader
  * @param lineage the names of all that are known to have voted, now or earlier
  * @param met the names of the latest members that this node has met, oldest first
+ * @param generations by name, counts the claims to it; of two addresses, that of the higher counts
  */
 @InternalApi
 @Growing
@@ -30,7 +31,8 @@ public record KnownVoters(
     SortedMap<String, String> voters,
     Set<String> groups,
     Set<String> lineage,
-    List<String> met) {
+    List<String> met,
+    Map<String, Long> generations) {
   static final int MOST_MET = 1000;
 
   /** Among equals the smallest set wins, as the others have probably come to enlarge it. */
@@ -44,11 +46,12 @@ public record KnownVoters(
     groups = Collections.unmodifiableSet(new TreeSet<>(groups));
     lineage = Collections.unmodifiableSet(new TreeSet<>(lineage));
     met = List.copyOf(met);
+    generations = Collections.unmodifiableSortedMap(new TreeMap<>(generations));
   }
 
   /** A view without a history. */
   public KnownVoters(long epoch, SortedMap<String, String> voters, Set<String> groups) {
-    this(epoch, voters, groups, Set.of(), List.of());
+    this(epoch, voters, groups, Set.of(), List.of(), Map.of());
   }
 
   KnownVoters meeting(Collection<String> names) {
@@ -58,14 +61,30 @@ public record KnownVoters(
         voters,
         groups,
         lineage,
-        all.subList(Math.max(0, all.size() - MOST_MET), all.size()));
+        all.subList(Math.max(0, all.size() - MOST_MET), all.size()),
+        generations);
   }
 
   /** Returns a copy in which the voters named here have these addresses. */
   public KnownVoters at(Map<String, String> addresses) {
     SortedMap<String, String> moved = new TreeMap<>(voters);
     moved.replaceAll(addresses::getOrDefault);
-    return new KnownVoters(epoch, moved, groups, lineage, met);
+    return new KnownVoters(epoch, moved, groups, lineage, met, generations);
+  }
+
+  long generation(String name) {
+    return generations.getOrDefault(name, 0L);
+  }
+
+  KnownVoters at(String name, String address, long generation) {
+    Map<String, Long> all = new TreeMap<>(generations);
+    all.compute(name, (same, old) -> generation == 0 ? null : generation);
+    return new KnownVoters(epoch, voters, groups, lineage, met, all).at(Map.of(name, address));
+  }
+
+  /** Whether this view has a voter of that name at another address. */
+  public boolean hasElsewhere(String name, String address) {
+    return !isProposal() && !voters.getOrDefault(name, address).equals(address);
   }
 
   boolean isProposal() {
@@ -73,6 +92,6 @@ public record KnownVoters(
   }
 
   KnownVoters decided() {
-    return new KnownVoters(Math.max(1, epoch), voters, groups, lineage, met);
+    return new KnownVoters(Math.max(1, epoch), voters, groups, lineage, met, generations);
   }
 }

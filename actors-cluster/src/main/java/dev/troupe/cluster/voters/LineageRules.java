@@ -42,7 +42,7 @@ final class LineageRules {
                         || of(it).isEmpty()
                         || !Collections.disjoint(chosen, of(it)))
             .toList();
-    return new Survey(survey.own(), related, survey.bystanders(), survey.listening());
+    return survey.with(related);
   }
 
   /** A new node takes one lineage, or it would link two. It prefers one that its settings name. */

@@ -60,6 +60,9 @@ public final class RemoteGroups {
 
   /** The client ignores a deposed leader, by its term. */
   private synchronized void onReport(Report report) {
+    if (report.isMoving()) {
+      return;
+    }
     Map<String, String> addresses = new HashMap<>(groups.voters());
     addresses.put(report.name(), report.address());
     report

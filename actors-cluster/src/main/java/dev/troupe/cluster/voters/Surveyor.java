@@ -6,6 +6,7 @@ import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.cluster.voters.VoterProtocol.Request;
 import dev.troupe.raft.Raft;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -38,8 +40,13 @@ final class Surveyor {
   private static final int CONNECT_MILLIS = 1500;
   private static final Set<MemberStatus> GONE = Set.of(MemberStatus.down(), MemberStatus.removed());
 
-  private record Answer(
-      String address, Optional<Report> report, boolean bystander, boolean listens) {}
+  private enum Port {
+    OPEN,
+    CLOSED,
+    UNKNOWN
+  }
+
+  private record Answer(String address, Optional<Report> report, boolean bystander, Port port) {}
 
   private final ActorSystem<?> system;
   private final Cluster cluster;
@@ -66,12 +73,13 @@ final class Surveyor {
     return members.stream().map(it -> it.address().toString()).collect(Collectors.toSet());
   }
 
-  /** Asks all at once, except those that the cluster takes for unreachable. */
+  /** Asks all at once; those that the cluster takes for unreachable only if this node moves. */
   CompletionStage<Survey> ask(Report own, Set<String> addresses) {
     Set<String> unreachable = addresses(cluster.state().getUnreachable());
     List<CompletableFuture<Answer>> asked =
         addresses.stream()
-            .filter(it -> !it.equals(own.address()) && !unreachable.contains(it))
+            .filter(
+                it -> !it.equals(own.address()) && (own.isMoving() || !unreachable.contains(it)))
             .map(it -> askOne(own, it).toCompletableFuture())
             .toList();
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
@@ -83,30 +91,40 @@ final class Surveyor {
         own,
         Stream.concat(Stream.of(own), answers.stream().flatMap(it -> it.report().stream()))
             .toList(),
-        answers.stream().filter(Answer::bystander).map(Answer::address).collect(Collectors.toSet()),
-        answers.stream().filter(Answer::listens).map(Answer::address).collect(Collectors.toSet()));
+        those(answers, Answer::bystander),
+        those(answers, it -> it.port() == Port.OPEN),
+        those(answers, it -> it.report().isEmpty() && !it.bystander()),
+        those(answers, it -> it.port() == Port.CLOSED));
+  }
+
+  private static Set<String> those(List<Answer> answers, Predicate<Answer> which) {
+    return answers.stream().filter(which).map(Answer::address).collect(Collectors.toSet());
   }
 
   /** Begins with Pekko's Identify, which a member without Troupe can read too. */
   private CompletionStage<Answer> askOne(Report own, String address) {
-    boolean mayFound = !own.emptyGroups().isEmpty();
+    boolean probes = !own.emptyGroups().isEmpty() || own.isMoving();
     return runs(address, VoterProtocol.ACTOR)
         .thenCompose(reports -> reports ? withReport(address) : withoutReport(own, address))
         .exceptionallyAsync(
-            silent -> new Answer(address, Optional.empty(), false, mayFound && listens(address)),
+            silent ->
+                new Answer(
+                    address, Optional.empty(), false, probes ? probe(address) : Port.UNKNOWN),
             system.dispatchers().lookup(DispatcherSelector.blocking()));
   }
 
   /** Tells a slow or frozen node from one that is down, as its kernel still accepts connections. */
-  private static boolean listens(String address) {
+  private static Port probe(String address) {
     var node = AddressFromURIString.parse(address);
     try (Socket socket = new Socket()) {
       socket.connect(
           new InetSocketAddress(node.getHost().orElseThrow(), node.getPort().orElseThrow()),
           CONNECT_MILLIS);
-      return true;
-    } catch (IOException down) {
-      return false;
+      return Port.OPEN;
+    } catch (ConnectException refused) {
+      return Port.CLOSED;
+    } catch (IOException silent) {
+      return Port.UNKNOWN;
     }
   }
 
@@ -118,7 +136,7 @@ final class Surveyor {
 
   private CompletionStage<Answer> withReport(String address) {
     return report(address, ANSWER_LIMIT)
-        .thenApply(report -> new Answer(address, Optional.of(report), false, false));
+        .thenApply(report -> new Answer(address, Optional.of(report), false, Port.UNKNOWN));
   }
 
   /** A node of 08f2418d makes no reports, but may have the groups. */
@@ -128,7 +146,7 @@ final class Surveyor {
         .reduce(
             CompletableFuture.completedFuture(false),
             (some, one) -> some.thenCombine(one, Boolean::logicalOr))
-        .thenApply(hasAny -> new Answer(address, Optional.empty(), !hasAny, false));
+        .thenApply(hasAny -> new Answer(address, Optional.empty(), !hasAny, Port.UNKNOWN));
   }
 
   private CompletionStage<Boolean> runs(String address, String actor) {

@@ -7,6 +7,7 @@ import dev.troupe.cluster.voters.VoterProtocol.GroupReport;
 import dev.troupe.cluster.voters.VoterProtocol.HandOver;
 import dev.troupe.cluster.voters.VoterProtocol.Request;
 import dev.troupe.cluster.voters.VoterProtocol.Stage;
+import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
@@ -23,8 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
@@ -46,14 +50,16 @@ public final class VoterGroups {
   private final Set<String> started = ConcurrentHashMap.newKeySet();
   private final List<Consumer<SortedMap<String, String>>> listeners = new ArrayList<>();
   private volatile Set<String> dependents = Set.of();
+  private Map<String, String> routes;
 
   /**
-   * @param keep writes a new view to the node's folder
+   * @param keep writes a new view to the node's folder, and says whether it could
    */
-  public VoterGroups(ActorSystem<?> system, ClusterSettings settings, Consumer<KnownVoters> keep) {
+  public VoterGroups(ActorSystem<?> system, ClusterSettings settings, Predicate<KnownVoters> keep) {
     this.system = system;
     this.settings = settings;
     this.watch = new VoterWatch(system, settings, this, keep);
+    this.routes = AddressRules.routes(settings.known(), List.of());
   }
 
   /** Begins to answer the other nodes, and asks them until the result is closed. */
@@ -120,13 +126,23 @@ public final class VoterGroups {
   }
 
   /** Includes a group that something else has started. */
-  public void register(String group) {
+  public synchronized void register(String group) {
     started.add(group);
+    Raft.get(system).control(group).route(routes);
   }
 
   /** Names all started groups that another group founds, and that have its voters. */
-  public void setDependents(Collection<String> groups) {
+  public synchronized void setDependents(Collection<String> groups) {
+    dependents.stream()
+        .filter(group -> !groups.contains(group))
+        .forEach(group -> Raft.get(system).control(group).route(Map.of()));
     dependents = Set.copyOf(groups);
+  }
+
+  synchronized void route(Map<String, String> now) {
+    routes = now;
+    Stream.concat(started.stream(), dependents.stream())
+        .forEach(group -> Raft.get(system).control(group).route(now));
   }
 
   /** The voters' addresses by name, as far as this node knows. */
@@ -169,25 +185,27 @@ public final class VoterGroups {
                             it -> GroupReport.of(it, !started.contains(it.group())))));
   }
 
-  /** Lets each member answer the others, and lets each leader here take in the learners. */
-  void connect(Survey survey) {
+  /** Lets each member answer the others, and lets each leader here log learners and moves. */
+  void connect(KnownVoters view, Survey survey) {
     survey
         .own()
         .groups()
         .forEach(
             (group, own) -> {
               if (own.stage() != Stage.UNKNOWN) {
-                connect(group, own, survey);
+                connect(group, own, view, survey);
               }
             });
   }
 
-  private void connect(String group, GroupReport own, Survey survey) {
+  private void connect(String group, GroupReport own, KnownVoters view, Survey survey) {
+    UnaryOperator<Configuration> edit =
+        now -> VoterRules.withLearners(group, AddressRules.logged(view, now), survey);
     var member = Raft.get(system).control(group);
     if (own.leads() == 0) {
       survey.running(group).forEach(it -> member.introduce(it.name(), it.address()));
-    } else if (!VoterRules.withLearners(group, own.members(), survey).equals(own.members())) {
-      member.edit(now -> VoterRules.withLearners(group, now, survey), system.ignoreRef());
+    } else if (!edit.apply(own.members()).equals(own.members())) {
+      member.edit(edit, system.ignoreRef());
     }
   }
 }

@@ -65,6 +65,11 @@ public final class VoterProtocol {
           .toList();
     }
 
+    /** Whether it waits to take a voter's place at a new address. */
+    boolean isMoving() {
+      return known.hasElsewhere(name, address);
+    }
+
     boolean has(String group, Stage stage) {
       return groups.containsKey(group) && groups.get(group).stage() == stage;
     }

@@ -32,14 +32,15 @@ final class VoterRules {
     Set<String> lineage = LineageRules.of(own, survey.own());
     survey.reports().forEach(it -> lineage.addAll(LineageRules.of(it)));
     if (led.isEmpty() || !survey.groupsAgree()) {
-      return new KnownVoters(best.epoch(), best.voters(), groups, lineage, own.met());
+      return new KnownVoters(
+          best.epoch(), best.voters(), groups, lineage, own.met(), own.generations());
     }
     SortedMap<String, String> logged = led.get(led.firstKey()).members().voters();
     boolean same = !best.isProposal() && logged.keySet().equals(best.voters().keySet());
-    // After all voters have moved, the logs still have their old addresses.
-    return new KnownVoters(best.epoch() + (same ? 0 : 1), logged, groups, lineage, own.met())
-        .at(best.voters())
-        .at(survey.addresses());
+    // The logs learn of a move later than the views.
+    return new KnownVoters(
+            best.epoch() + (same ? 0 : 1), logged, groups, lineage, own.met(), own.generations())
+        .at(best.isProposal() ? Map.of() : best.voters());
   }
 
   /**

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -37,7 +37,8 @@ final class VoterWatch {
   private final VoterGroups groups;
   private final Surveyor surveyor;
   private final FoundingRules rules;
-  private final Consumer<KnownVoters> keep;
+  private final Predicate<KnownVoters> keep;
+  private final VoterClaim claim;
   private final AtomicLong ticks = new AtomicLong();
   private final AtomicLong rounds = new AtomicLong();
 
@@ -64,7 +65,7 @@ final class VoterWatch {
       ActorSystem<?> system,
       ClusterSettings settings,
       VoterGroups groups,
-      Consumer<KnownVoters> keep) {
+      Predicate<KnownVoters> keep) {
     this.system = system;
     this.settings = settings;
     this.groups = groups;
@@ -74,6 +75,7 @@ final class VoterWatch {
         new FoundingRules(
             Set.copyOf(system.settings().config().getStringList("pekko.cluster.seed-nodes")),
             ClusterSettings.namesVoters(system));
+    this.claim = new VoterClaim(system, settings, keep);
     this.known = settings.known();
   }
 
@@ -110,7 +112,7 @@ final class VoterWatch {
   private CompletionStage<Survey> round(Function<Report, Set<String>> whom) {
     long round = rounds.incrementAndGet();
     return report()
-        .thenCompose(own -> surveyor.ask(own, whom.apply(own)))
+        .thenCompose(own -> surveyor.ask(own, claim.whomToAsk(own, whom.apply(own))))
         .thenApplyAsync(survey -> conclude(round, survey), DiskJobs.of(system));
   }
 
@@ -138,6 +140,7 @@ final class VoterWatch {
 
   void answer(Ask ask) {
     met.add(ask.name());
+    claim.on(ask);
     if (ask.hasMembers()) {
       synchronized (askers) {
         askers.put(ask.from(), System.nanoTime());
@@ -161,24 +164,37 @@ final class VoterWatch {
   }
 
   private synchronized Survey conclude(long round, Survey all) {
-    Survey survey = withoutForeign(all);
-    if (round < concluded) {
-      return survey;
+    Survey related = withoutForeign(all);
+    if (round >= concluded) {
+      concluded = round;
+      Set<String> plain = bystanders.lasting(related.bystanders(), System.nanoTime());
+      claim.conclude(known, related, plain).ifPresent(view -> adopt(view, related, plain));
     }
-    concluded = round;
+    return AddressRules.withoutNamesakes(known, related);
+  }
+
+  private void adopt(KnownVoters placed, Survey related, Set<String> plain) {
     KnownVoters before = known;
-    FoundingRules.Decision decision = decide(survey);
+    known = placed;
+    if (placed.hasElsewhere(settings.name(), related.own().address())) {
+      onChange(before);
+    } else {
+      serve(before, AddressRules.withoutNamesakes(placed, related), plain);
+    }
+    groups.route(AddressRules.routes(known, related.reports()));
+    claim.opensGate(known);
+  }
+
+  private void serve(KnownVoters before, Survey survey, Set<String> plain) {
+    FoundingRules.Decision decision = decide(survey, plain);
     List<String> empty = survey.own().emptyGroups();
     waiting.keySet().retainAll(empty);
     decision.obstacles().forEach(this::warnIfLong);
-    if (!known.equals(before)) {
-      onChange(before);
-    }
+    onChange(before);
     decision.founded().forEach((group, voters) -> Raft.get(system).control(group).found(voters));
-    groups.connect(survey);
+    groups.connect(known, survey);
     searching =
         empty.isEmpty() && isInTouch(survey) ? Optional.empty() : Optional.of(survey.cluster());
-    return survey;
   }
 
   private Survey withoutForeign(Survey all) {
@@ -210,12 +226,12 @@ final class VoterWatch {
   }
 
   /** A rival has either asked before, and is then in the survey, or will hear this decision. */
-  private FoundingRules.Decision decide(Survey survey) {
-    Set<String> plain = bystanders.lasting(survey.bystanders(), System.nanoTime());
+  private FoundingRules.Decision decide(Survey survey, Set<String> plain) {
     Set<String> names = takeMet(survey);
     synchronized (askers) {
       FoundingRules.Decision decision = rules.decide(known, survey, askers(), plain);
-      known = decision.known().isProposal() ? decision.known() : decision.known().meeting(names);
+      KnownVoters next = AddressRules.follow(known, decision.known(), survey);
+      known = next.isProposal() ? next : next.meeting(names);
       return decision;
     }
   }
@@ -229,7 +245,9 @@ final class VoterWatch {
   }
 
   private void onChange(KnownVoters before) {
-    keep.accept(known);
+    if (!known.equals(before)) {
+      var unused = keep.test(known);
+    }
     if (!known.voters().equals(before.voters())) {
       LOG.info("the cluster's voters are {}", known.voters());
       groups.onVoters();

@@ -49,9 +49,11 @@ public final class RemotingWatch implements Extension {
   private static final String PAUSE =
       "pekko.remote.watch-failure-detector.acceptable-heartbeat-pause";
 
+  private final Address self;
   private final Optional<ActorRef<Object>> watcher;
 
   private RemotingWatch(ActorSystem<?> system) {
+    self = system.address();
     Duration deadAfter = RaftSettings.of(system.settings().config()).lane().deadAfter();
     Duration tick = deadAfter.dividedBy(Silence.DEAD_AFTER);
     Duration pause = system.settings().config().getDuration(PAUSE);
@@ -87,7 +89,11 @@ public final class RemotingWatch implements Extension {
    */
   public void watch(String group, Collection<String> addresses) {
     Set<Address> peers =
-        addresses.stream().map(AddressFromURIString::parse).collect(Collectors.toSet());
+        addresses.stream()
+            .map(AddressFromURIString::parse)
+            .filter(
+                peer -> !peer.equals(self)) // this node may have moved to a peer's former address
+            .collect(Collectors.toSet());
     watcher.ifPresent(actor -> actor.tell(new Watch(group, peers)));
   }
 

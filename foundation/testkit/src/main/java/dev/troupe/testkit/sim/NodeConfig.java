@@ -37,6 +37,7 @@ final class NodeConfig {
             persistence.journal.plugin = "troupe.testkit.sim.journal"
             persistence.snapshot-store.plugin = "troupe.testkit.sim.snapshot-store"
           }
+          troupe.replicated.auto-start = off
           """);
 
   private static final Map<String, Object> SIMULATED_DISPATCHER =
