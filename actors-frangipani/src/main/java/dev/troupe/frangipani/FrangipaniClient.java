@@ -66,21 +66,6 @@ public final class FrangipaniClient {
       FrangipaniSettings settings,
       NodeWorld world,
       Hints hints,
-      Optional<String> snapshot) {
-    this(
-        system,
-        settings,
-        world,
-        hints,
-        snapshot,
-        new RescueFolder(system, settings.workstation().rescueFolder(), LOG::warn));
-  }
-
-  private FrangipaniClient(
-      ActorSystem<?> system,
-      FrangipaniSettings settings,
-      NodeWorld world,
-      Hints hints,
       Optional<String> snapshot,
       Rescue rescue) {
     this.system = system;
@@ -130,7 +115,8 @@ public final class FrangipaniClient {
   /** On a member of a cluster, which tells it on whom to call. */
   public static FrangipaniClient mount(
       ActorSystem<?> system, FrangipaniSettings settings, NodeWorld world, Hints hints) {
-    return new FrangipaniClient(system, settings, world, hints, Optional.empty());
+    String folder = settings.workstation().rescueFolder();
+    return mount(system, settings, world, hints, new RescueFolder(system, folder, LOG::warn));
   }
 
   /** With another place for the changes that it cannot keep. */
@@ -147,12 +133,12 @@ public final class FrangipaniClient {
   /** Starts a workstation that reads a snapshot. */
   public static FrangipaniClient mountSnapshot(
       ActorSystem<?> system, FrangipaniSettings settings, NodeWorld world, String name) {
-    return new FrangipaniClient(system, settings, world, Hints.NONE, Optional.of(name));
+    return new FrangipaniClient(system, settings, world, Hints.NONE, Optional.of(name), Rescue.NONE);
   }
 
   /** Starts another workstation, which reads a snapshot of this disk. */
   public FrangipaniClient mountSnapshot(String name) {
-    return new FrangipaniClient(system, settings, world, hints, Optional.of(name));
+    return new FrangipaniClient(system, settings, world, hints, Optional.of(name), Rescue.NONE);
   }
 
   /**

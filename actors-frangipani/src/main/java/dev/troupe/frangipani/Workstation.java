@@ -212,14 +212,17 @@ final class Workstation {
 
   private Behavior<Command> onPostStop() {
     world.network().unregister(self.actor());
-    if (mount instanceof LiveMount live) {
-      losses.onStop(live.withChanges());
+    try {
+      if (mount instanceof LiveMount live) {
+        losses.onStop(live.withChanges());
+      }
+    } finally {
+      onStop.accept(
+          end != null
+              ? end
+              : (losesChanges() ? Reason.LEASE_LOST : Reason.CLOSED)
+                  .at("the file system", "its actor has stopped"));
     }
-    onStop.accept(
-        end != null
-            ? end
-            : (losesChanges() ? Reason.LEASE_LOST : Reason.CLOSED)
-                .at("the file system", "its actor has stopped"));
     mount.cache.discard();
     return Behaviors.same();
   }

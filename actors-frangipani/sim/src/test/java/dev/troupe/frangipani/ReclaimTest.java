@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What w1 has after it has stood still beyond its lease. */
+/** Freezes w1 beyond its lease, and checks which of its changes stay. */
 class ReclaimTest extends Scene {
   private void freezeWhile(Runnable others) {
     long recovered = world.watch.counts().of("logs recovered");
