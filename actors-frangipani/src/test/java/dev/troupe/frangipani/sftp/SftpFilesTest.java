@@ -51,7 +51,8 @@ class SftpFilesTest {
   static void start() throws IOException {
     volume =
         new TestVolume(
-            folder.resolve("volume"), "troupe.frangipani.workstation.write-behind = 1 day");
+            folder.resolve("volume"),
+            "troupe.frangipani.workstation { write-behind = 1 day, close-behind = 1 day }");
     files = FrangipaniFileSystem.over(volume.mount());
     port = new TestPort(folder, Map.of("max-handles", 2), () -> files);
     sftp = port.sftp();
