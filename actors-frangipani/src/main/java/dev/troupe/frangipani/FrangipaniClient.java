@@ -133,7 +133,8 @@ public final class FrangipaniClient {
   /** Starts a workstation that reads a snapshot. */
   public static FrangipaniClient mountSnapshot(
       ActorSystem<?> system, FrangipaniSettings settings, NodeWorld world, String name) {
-    return new FrangipaniClient(system, settings, world, Hints.NONE, Optional.of(name), Rescue.NONE);
+    return new FrangipaniClient(
+        system, settings, world, Hints.NONE, Optional.of(name), Rescue.NONE);
   }
 
   /** Starts another workstation, which reads a snapshot of this disk. */

@@ -344,7 +344,7 @@ public final class Vfs {
         .repeatWhile(granted -> waits && !granted, mount -> locks.mayHaveChanged(mount, file));
   }
 
-  /** Closed files count. {@code umount} asks for this first, and waits for nothing else. */
+  /** Closed files count. For an absolute path {@code umount} asks for this, and runs no helper. */
   public VfsCall<Usage> usage() {
     return call(
         "statfs",

@@ -23,11 +23,12 @@ class MutantHunt {
     assertThat(MISTAKES.hunt(scratch)).isEmpty();
   }
 
-  /** In the JVM of one mutant. The seeds alone have to find it. */
+  /** In the JVM of one mutant. The seeds have to find it, or else a rare case of a reclaim. */
   public static void main(String[] args) {
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim frangipani", seed, FrangipaniSimulationTest.SIMULATION::run);
     }
+    Probe.tests("dev.troupe.frangipani", "(?!.*ReclaimTest).*");
     Probe.survived();
   }
 }
