@@ -11,6 +11,7 @@ final class Batch {
   private final List<Entry> entries = new ArrayList<>();
   private final List<Proposals.Waiter> waiters = new ArrayList<>();
   private long bytes;
+  private long firstIndex; // from which the waiters' indexes count
 
   boolean isEmpty() {
     return entries.isEmpty();
@@ -38,6 +39,9 @@ final class Batch {
    * @param lastIndex the last entry of the log, behind which this batch will stand
    */
   void add(Propose frame, long timeMillis, long lastIndex) {
+    if (waiters.isEmpty()) {
+      firstIndex = lastIndex + 1;
+    }
     for (Numbered command : frame.commands()) {
       add(
           new Entry(
@@ -48,7 +52,7 @@ final class Batch {
               command.sequence(),
               command.acknowledged(),
               command.payload()));
-      long index = lastIndex + entries.size();
+      long index = firstIndex + entries.size() - 1;
       waiters.add(new Proposals.Waiter(index, frame.client(), frame.incarnation(), command.id()));
     }
   }
@@ -65,6 +69,32 @@ final class Batch {
     waiters.forEach(proposals::add);
     clear();
     return taken;
+  }
+
+  /** Its first entries, of about so many bytes, stamped no earlier than that time. */
+  List<Entry> peek(int maxBytes, long timeMillis) {
+    List<Entry> first = new ArrayList<>();
+    for (int size = 0; size < maxBytes && first.size() < entries.size(); ) {
+      Entry next = entries.get(first.size());
+      first.add(next.notBefore(timeMillis));
+      size += next.bytes();
+    }
+    return first;
+  }
+
+  /** Removes its first entries, which stand in the log from {@code index} on. */
+  void take(int count, long index, Proposals proposals) {
+    int told = 0;
+    while (told < waiters.size() && waiters.get(told).index() < firstIndex + count) {
+      Proposals.Waiter waiter = waiters.get(told++);
+      long place = index + waiter.index() - firstIndex;
+      proposals.add(
+          new Proposals.Waiter(place, waiter.client(), waiter.incarnation(), waiter.id()));
+    }
+    waiters.subList(0, told).clear();
+    bytes -= Entry.bytes(entries.subList(0, count));
+    entries.subList(0, count).clear();
+    firstIndex += count;
   }
 
   /** Drops what is in it. */

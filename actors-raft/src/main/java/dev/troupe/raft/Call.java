@@ -1,6 +1,8 @@
 package dev.troupe.raft;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One request to a group, and where its outcome goes: exactly one of {@link #onReply} and {@link
@@ -34,6 +36,7 @@ public abstract class Call {
   private final long session;
   private final long sequence;
   private final long acknowledged;
+  String refusal; // set before onFailure, on its thread
 
   /** A call that its caller does not number; a retry within its time limit is the client's own. */
   protected Call(Kind kind, byte[] payload) {
@@ -131,6 +134,12 @@ public abstract class Call {
    */
   protected Runnable afterwards() {
     return null;
+  }
+
+  /** In {@link #onFailure}: why a member has lately refused to serve, if one has. */
+  @InternalApi
+  protected final Optional<String> lastRefusalOfMember() {
+    return Optional.ofNullable(refusal);
   }
 
   /** The group's answer. */

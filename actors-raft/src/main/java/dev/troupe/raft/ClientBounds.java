@@ -24,6 +24,7 @@ final class ClientBounds {
   // Of the client's actor alone:
   private final Set<Runnable> afterwards = new LinkedHashSet<>();
   private Runnable onAfterwards = () -> {};
+  private String refusal; // of a member that does not serve; null since the last reply
 
   ClientBounds(RaftSettings.Client settings) {
     this.settings = settings;
@@ -112,7 +113,12 @@ final class ClientBounds {
     }
   }
 
+  void onNotServing(String why) {
+    refusal = why;
+  }
+
   void reply(Call call, byte[] reply) {
+    refusal = null;
     leave(call);
     try {
       call.onReply(reply);
@@ -124,6 +130,7 @@ final class ClientBounds {
 
   void fail(Call call, CallFailure failure) {
     leave(call);
+    call.refusal = refusal;
     tell(call, failure);
     ended(call);
   }

@@ -92,6 +92,9 @@ sealed interface ClientMessage extends KryoMessage {
   /** The state machine threw at this query of a batch; it would at another member, too. */
   record QueryFailed(long incarnation, long batch, int place) implements Reply {}
 
+  /** Follows the refusal of a member that has diverged, with the cause for the callers. */
+  record NotServing(String member, String why) implements Reply {}
+
   /** Why a member did not take a request. */
   enum Refusal {
     /** It does not lead. */

@@ -12,6 +12,7 @@ final class Compaction {
   private final ActorRef<RaftApplier.Command> applier;
   private boolean underWay;
   private boolean lastIsDamaged;
+  private long requested; // the index that a snapshot was asked to reach
   private long nextAt; // after a failure, not at once
   private long lastPart; // of the node's budget, when a snapshot could last have been taken
 
@@ -45,11 +46,12 @@ final class Compaction {
           case UNDER_WAY -> mostLogBytes();
           case GETS_ON -> mostWhileItGetsOn();
         };
-    boolean mayTry = !underWay && me.now() - nextAt >= 0;
+    boolean mayTry = !underWay && me.now() - nextAt >= 0 && !me.divergence().exists();
     boolean due =
         lastIsDamaged
             ? me.lastApplied() > me.state().snapshot().index()
             : SnapshotRules.isDue(me.state(), me.lastApplied(), bytes);
+    due |= isRequested() && me.lastApplied() >= requested && transfer == Transfer.NONE;
     if (mayTry && due) {
       underWay = true;
       applier.tell(RaftApplier.TakeSnapshot.INSTANCE);
@@ -58,9 +60,20 @@ final class Compaction {
     }
   }
 
+  /** Takes a snapshot of the entries up to this one or further, however short the log is. */
+  void request(long index, Transfer transfer) {
+    requested = Math.max(requested, index);
+    startIfDue(transfer);
+  }
+
+  /** A requested snapshot is neither taken nor has it failed. */
+  boolean isRequested() {
+    return requested > me.state().snapshot().index();
+  }
+
   /** Another group may have taken its part of the budget, while this one applies nothing. */
   void onHeartbeat(Supplier<Transfer> transfer) {
-    if (logBytes() < lastPart) {
+    if (logBytes() < lastPart || isRequested()) {
       startIfDue(transfer.get());
     }
   }
@@ -137,6 +150,7 @@ final class Compaction {
           .getLog()
           .warn("{} could not write a snapshot: {}", me.self(), taken.failure().get());
       nextAt = me.now() + me.settings().storage().maxBackoff().toNanos();
+      requested = 0;
       return;
     }
     SnapshotMeta snapshot = taken.snapshot();

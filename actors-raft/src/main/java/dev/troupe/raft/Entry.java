@@ -34,7 +34,10 @@ record Entry(
     COMMAND,
     /** Opens or resumes a client session. */
     OPEN_SESSION,
-    /** Nothing but its time: lets what is due expire. */
+    /**
+     * Its time lets what is due expire. It may also carry the outcomes of the commands behind it
+     * ({@link SpeculativeMachine}), which older members pass over.
+     */
     TICK,
     /** Who is in the group from here on (§6). */
     CONFIGURATION
@@ -53,8 +56,26 @@ record Entry(
     return new Entry(term, timeMillis, Kind.TICK, 0, 0, 0, NOTHING);
   }
 
+  static Entry outcomes(long term, long timeMillis, byte[] outcomes) {
+    return new Entry(term, timeMillis, Kind.TICK, 0, 0, 0, outcomes);
+  }
+
   static Entry configuration(long term, long timeMillis, Configuration configuration) {
     return new Entry(term, timeMillis, Kind.CONFIGURATION, 0, 0, 0, configuration.bytes());
+  }
+
+  boolean hasOutcomes() {
+    return kind == Kind.TICK && command.length > 0;
+  }
+
+  Entry withCommand(byte[] other) {
+    return new Entry(term, timeMillis, kind, session, sequence, acknowledged, other);
+  }
+
+  Entry notBefore(long time) {
+    return time <= timeMillis
+        ? this
+        : new Entry(term, time, kind, session, sequence, acknowledged, command);
   }
 
   int bytes() {

@@ -104,6 +104,7 @@ abstract sealed class Following extends Role permits Follower, Learner {
   final Behavior<Command> append(AppendEntries message) {
     me.hearLeader();
     onLeaderHeard();
+    me.divergence().report(message.from());
     ReplicationRules.Verdict verdict = ReplicationRules.onAppendEntries(me.state(), message);
     if (verdict instanceof ReplicationRules.Accepted accepted) {
       accept(message, accepted);
@@ -185,7 +186,7 @@ abstract sealed class Following extends Role permits Follower, Learner {
   final Behavior<Command> receive(InstallSnapshot message) {
     me.hearLeader();
     onLeaderHeard();
-    if (SnapshotRules.isStale(me.state(), message.snapshot(), me.commitIndex())) {
+    if (SnapshotRules.isStale(me.state(), message.snapshot(), me.divergence().reachableIndex())) {
       me.receiver().discard();
       me.whenDurable(
           () ->

@@ -35,6 +35,8 @@ final class Leader extends Role {
   private final LeadershipTransfer transfer;
   private final long firstIndex; // of the no-op of its term
   private final Batch batch = new Batch();
+  private final Speculation speculation;
+  private final DivergedFollowers diverged;
 
   /** What this leader has appended of batches and not yet seen applied. */
   private final Backlog unapplied = new Backlog();
@@ -54,6 +56,9 @@ final class Leader extends Role {
         me.settings().reads().lease() ? Optional.of(new Lease(me, replicator)) : Optional.empty();
     this.change = new MembershipChange(me, firstIndex, replicator, this::appendConfiguration);
     this.transfer = new LeadershipTransfer(me, replicator);
+    this.speculation = new Speculation(me, batch, proposals, this::appendTaken);
+    this.diverged =
+        new DivergedFollowers(me, replicator, transfer, this::isDrained, this::tickIfIdle);
     this.heartbeat = new HeartbeatTimer(me);
     this.deadlines = new DeadlineTimer(me);
     me.timers().cancel(Timeout.ELECTION);
@@ -94,6 +99,7 @@ final class Leader extends Role {
     change.abandon();
     transfer.onSteppedDown();
     me.setup().share().hold(0, 0);
+    speculation.abandon();
     batch.clear(); // never appended: their clients send them to the next leader
   }
 
@@ -144,8 +150,9 @@ final class Leader extends Role {
         unappliedBytes() > me.settings().maxUncommittedBytes()
             || me.isBehind()
             || me.setup().share().isSpent();
-    if (busy || transfer.isUnderWay()) {
+    if (busy || transfer.isUnderWay() || diverged.holds()) {
       streams.refuse(frame);
+      me.divergence().explainTo(frame.client());
       refuse(frame, busy ? Refusal.BUSY : Refusal.NOT_LEADER);
       if (busy) {
         me.setup().observer().refusedAsBusy(me.self());
@@ -195,11 +202,31 @@ final class Leader extends Role {
   }
 
   private void appendBatch() {
-    if (!batch.isEmpty()) {
-      long bytes = batch.bytes();
-      append(batch.takeAll(proposals));
-      unapplied.handed(me.log().lastIndex(), bytes);
+    if (me.speculates()) {
+      speculation.offerBatch();
+    } else if (!batch.isEmpty()) {
+      appendTaken(batch.takeAll(proposals));
     }
+  }
+
+  private void appendTaken(Entries entries) {
+    append(entries);
+    unapplied.handed(me.log().lastIndex(), entries.bytes());
+  }
+
+  @Override
+  protected void onSpeculated(Speculator.Speculated result) {
+    speculation.onSpeculated(result);
+    scheduleFlush();
+  }
+
+  private boolean isDrained() {
+    return batch.isEmpty() && !speculation.isUnderWay() && me.lastApplied() == me.log().lastIndex();
+  }
+
+  @Override
+  protected boolean handsOverForStop() {
+    return diverged.handsOverForStop();
   }
 
   private void startRound() {
@@ -258,6 +285,9 @@ final class Leader extends Role {
   @Override
   protected void onSnapshotReply(SnapshotReply reply, long storage) {
     replicator.onSnapshotReply(reply, storage);
+    if (reply.installed()) {
+      diverged.onInstalled(reply.from());
+    }
     advanceCommit();
     confirmReads();
   }
@@ -265,11 +295,22 @@ final class Leader extends Role {
   @Override
   protected Behavior<Command> onChunkRead(SnapshotSender.ChunkRead chunk) {
     replicator.onChunkRead(chunk);
-    if (me.compaction().lacksEntry() && batch.isEmpty()) {
+    if (me.compaction().lacksEntry()) {
+      tickIfIdle();
+    }
+    return this;
+  }
+
+  private void tickIfIdle() {
+    if (batch.isEmpty()) {
       batch.add(Entry.tick(me.state().term(), stamp())); // says nothing but the time
       scheduleFlush();
     }
-    return this;
+  }
+
+  @Override
+  protected void onSnapshotNeeded(RaftMessage.SnapshotNeeded ask) {
+    diverged.onNeeded(ask);
   }
 
   @Override
@@ -280,7 +321,8 @@ final class Leader extends Role {
 
   private void advanceCommit() {
     long commit =
-        ReplicationRules.commitIndex(me.state(), me.commitIndex(), replicator::matchIndex);
+        speculation.wholeBatches(
+            ReplicationRules.commitIndex(me.state(), me.commitIndex(), replicator::matchIndex));
     if (commit > me.commitIndex()) {
       me.commitTo(commit, proposals);
       replicator.onCommitted();
@@ -419,6 +461,8 @@ final class Leader extends Role {
     deadlines.watchSkew();
     change.step();
     change.admitStorages();
+    speculation.onHeartbeat();
+    diverged.step();
     transfer.step();
   }
 

@@ -39,6 +39,8 @@ final class Member {
   private final ElectionTimeouts electionTimeouts;
   private final Compaction compaction;
   private final StorageIdentity identity = new StorageIdentity(this);
+  private final Divergence divergence = new Divergence(this);
+  private final FinalSnapshot finalSnapshot = new FinalSnapshot(this);
   private final LogClock logClock;
   private final ClockSync clockSync;
   private Configuration configuration;
@@ -55,6 +57,7 @@ final class Member {
   private long electionsBegun;
   private long electionsWon;
   private boolean answeringBundled;
+  private boolean speculates;
 
   Member(
       RaftSetup setup,
@@ -231,7 +234,7 @@ final class Member {
 
   /** Takes no snapshot of a leader now: the state machine must come on first. */
   boolean mustCatchUpFirst() {
-    return isBehind() || lastApplied < restoringTo;
+    return !divergence.exists() && (isBehind() || lastApplied < restoringTo);
   }
 
   long durableIndex() {
@@ -265,6 +268,14 @@ final class Member {
   /** Its own snapshots. */
   Compaction compaction() {
     return compaction;
+  }
+
+  Divergence divergence() {
+    return divergence;
+  }
+
+  FinalSnapshot finalSnapshot() {
+    return finalSnapshot;
   }
 
   /** The node has so many groups that what they send is gathered. */
@@ -441,6 +452,27 @@ final class Member {
     nextDeadline = applied.nextDeadline();
   }
 
+  void tellApplier(RaftApplier.Command command) {
+    applier.tell(command);
+  }
+
+  /** Its state machine is a {@link SpeculativeMachine}. */
+  boolean speculates() {
+    return speculates || setup.stateMachine() instanceof SpeculativeMachine.Maker;
+  }
+
+  void onSpeculates() {
+    speculates = true;
+    setup.observer().speculates(self());
+  }
+
+  /** Unless a snapshot that is on its way to the applier replaces that state. */
+  void onDiverged(Divergence.Found found, Optional<String> leader) {
+    if (found.restoredIndex() == restoringTo) {
+      divergence.onFound(found, leader);
+    }
+  }
+
   // ---- snapshots
 
   /** The leader's snapshot is whole and on disk: it takes the place of the log and of the state. */
@@ -449,6 +481,11 @@ final class Member {
     flush();
     commitIndex = Math.max(commitIndex, snapshot.index());
     restoreFrom(snapshot);
+    if (divergence.exists()) { // the applier has dropped what it was handed
+      divergence.end();
+      backlog.applied(Long.MAX_VALUE);
+      commitTo(commitIndex, Proposals.NONE);
+    }
     compaction.onInstalled();
   }
 

@@ -13,16 +13,23 @@ final class NoticePublisher implements RaftObserver {
   private final String group;
   private final Runnable onStopped;
   private final Runnable onCommit;
+  private final Runnable onSpeculates;
   private Configuration configuration = Configuration.NONE;
 
   /**
    * @param onStopped to be run when the member has stopped for good
    */
   NoticePublisher(ActorSystem<?> system, String group, Runnable onStopped) {
-    this(system, group, onStopped, () -> {});
+    this(system, group, onStopped, () -> {}, () -> {});
   }
 
-  NoticePublisher(ActorSystem<?> system, String group, Runnable onStopped, Runnable onCommit) {
+  NoticePublisher(
+      ActorSystem<?> system,
+      String group,
+      Runnable onStopped,
+      Runnable onCommit,
+      Runnable onSpeculates) {
+    this.onSpeculates = onSpeculates;
     this.onCommit = onCommit;
     this.system = system;
     this.group = group;
@@ -68,6 +75,16 @@ final class NoticePublisher implements RaftObserver {
   public void stopped(String member, String why) {
     onStopped.run();
     publish(new RaftNotice.Stopped(group, member, why));
+  }
+
+  @Override
+  public void speculates(String member) {
+    onSpeculates.run();
+  }
+
+  @Override
+  public void diverged(String member, String why) {
+    publish(new RaftNotice.Diverged(group, member, why));
   }
 
   private void publishMembers(String member, RaftState state) {

@@ -246,9 +246,10 @@ final class PekkoNetwork implements RaftNetwork {
     if (!gate.isOpen()) {
       return;
     }
-    // A leader of an older version cannot read this request, and would close the lane for it.
+    // A leader of an older version cannot read these requests, and would close the lane.
     boolean sent =
-        !(message instanceof RaftMessage.TimeRequest)
+        !(message instanceof RaftMessage.TimeRequest
+                || message instanceof RaftMessage.SnapshotNeeded)
             && (byLane(node, memberName(), message) || inEnvelope(node, message));
     if (!sent) {
       tell(members.get(node), message);

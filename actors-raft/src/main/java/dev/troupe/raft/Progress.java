@@ -130,11 +130,15 @@ final class Progress {
    */
   void forgetIfRestored(long mostHeld) {
     if (behindSnapshot && tookBehind > mostHeld) {
-      behindSnapshot = false;
-      takes = false;
-      transferTook = 0;
-      transfersLost = 0;
+      forgetTransfers();
     }
+  }
+
+  void forgetTransfers() {
+    behindSnapshot = false;
+    takes = false;
+    transferTook = 0;
+    transfersLost = 0;
   }
 
   int transfersLost() {

@@ -83,6 +83,9 @@ public final class Raft implements Extension {
   /** The groups whose member has stopped for good. */
   private final Set<String> stopped = new ConcurrentSkipListSet<>();
 
+  /** The groups that take a snapshot at an orderly stop. */
+  private final Set<String> speculating = ConcurrentHashMap.newKeySet();
+
   private Raft(ActorSystem<?> system) {
     ApplicationSettings.check(system);
     this.system = system;
@@ -92,6 +95,12 @@ public final class Raft implements Extension {
     this.hub = new PekkoHub(system, settings.coalescing(), settings.heartbeatInterval(), lanes);
     this.feed = new StatusFeed(system, this::status);
     Lanes.endWith(system);
+    FinalSnapshot.atShutdown(
+        system,
+        () ->
+            speculating.stream()
+                .filter(group -> !stopped.contains(group))
+                .map(group -> started(group).member()));
   }
 
   /**
@@ -282,7 +291,11 @@ public final class Raft implements Extension {
         spec.quickMachine(),
         client,
         new NoticePublisher(
-            system, spec.group(), () -> stopped.add(spec.group()), () -> onCommit(spec.group())),
+            system,
+            spec.group(),
+            () -> stopped.add(spec.group()),
+            () -> onCommit(spec.group()),
+            () -> speculating.add(spec.group())),
         budget.join());
   }
 

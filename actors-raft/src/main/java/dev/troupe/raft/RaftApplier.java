@@ -45,6 +45,20 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
    */
   record Query(ClientMessage.Read read, long timeMillis) implements Command {}
 
+  /**
+   * A leader's entries, to be run before they are appended behind their outcomes.
+   *
+   * @param firstIndex of the entry with the outcomes
+   * @param fresh they follow what is applied, and no earlier batch
+   */
+  record Speculate(long term, long firstIndex, long timeMillis, List<Entry> entries, boolean fresh)
+      implements Command {}
+
+  /** Undoes all speculation: those entries may never be committed. */
+  enum Abandon implements Command {
+    INSTANCE
+  }
+
   /** A snapshot takes the place of the state. */
   record Restore(SnapshotMeta snapshot) implements Command {}
 
@@ -95,6 +109,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private final StashBuffer<Command> later;
   private final QueryRunner queries;
   private final TimeSlice slice;
+  private final Optional<Speculator> speculator;
   private long appliedIndex;
   private long restoredIndex;
   private long appliedTerm;
@@ -117,6 +132,10 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
     this.diskJobs = DiskJobs.of(context.getSystem());
     this.queries = new QueryRunner(context, setup, member, machine, prefetch, blocking);
+    this.speculator =
+        machine instanceof SpeculativeMachine speculative
+            ? Optional.of(new Speculator(context, setup, member, speculative, sessions))
+            : Optional.empty();
   }
 
   static Behavior<Command> create(RaftSetup setup, Parent member) {
@@ -129,10 +148,12 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(Apply.class, this::onApply)
-        .onMessage(Query.class, this::onQuery)
+        .onMessage(Query.class, this::whenAdmitted)
+        .onMessage(Speculate.class, this::whenAdmitted)
+        .onMessage(Abandon.class, abandon -> onAbandon())
         .onMessage(SlowAnswered.class, this::onSlowAnswered)
         .onMessage(Restore.class, this::onRestore)
-        .onMessage(TakeSnapshot.class, take -> onTakeSnapshot())
+        .onMessage(TakeSnapshot.class, this::whenAdmitted)
         .onMessage(DeleteSnapshotsBefore.class, this::onDelete)
         .onSignal(PostStop.class, stop -> onStop())
         .build();
@@ -143,7 +164,26 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     return this;
   }
 
+  private Behavior<Command> whenAdmitted(Command message) {
+    if (speculator.isPresent() && !speculator.get().admits(message)) {
+      return this;
+    }
+    if (message instanceof Speculate batch) {
+      speculator.orElseThrow().speculate(batch);
+      return this;
+    }
+    return message instanceof Query query ? onQuery(query) : onTakeSnapshot();
+  }
+
+  private Behavior<Command> onAbandon() {
+    speculator.orElseThrow().abandon(this::whenAdmitted);
+    return this;
+  }
+
   private Behavior<Command> onApply(Apply batch) {
+    if (speculator.isPresent() && speculator.get().hasDiverged()) {
+      return this;
+    }
     if (batch.firstIndex() != appliedIndex + 1) {
       throw new IllegalStateException(
           "entry " + batch.firstIndex() + " cannot follow " + appliedIndex);
@@ -158,10 +198,17 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     Entry last = null;
     boolean pauses = false;
     slice.resume();
+    speculator.ifPresent(Speculator::beginWork);
     while (!pauses && entries.hasNext()) {
       Entry entry = entries.next();
       last = entry;
-      SessionTable.Result result = applyOrStop(appliedIndex + 1, entry);
+      SessionTable.Result result;
+      try {
+        result = applyOrStop(appliedIndex + 1, entry);
+      } catch (SpeculativeMachine.Diverged e) {
+        speculator.orElseThrow().diverge(appliedIndex + 1, e);
+        return this;
+      }
       appliedIndex++;
       appliedTerm = entry.term();
       pauses = setup.quickMachine() && slice.isUsedUp();
@@ -176,6 +223,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     }
     senders.values().forEach(ReplySender::flush);
     reportApplied(nextDeadlineOrStop(last));
+    speculator.ifPresent(it -> it.onApplied(appliedIndex, this::whenAdmitted));
     return pauses ? pause(entries, waiters, waiting) : this;
   }
 
@@ -202,8 +250,14 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
 
   private SessionTable.Result applyOrStop(long index, Entry entry) {
     try {
+      if (speculator.isPresent()) {
+        speculator.get().before(index, entry);
+      }
       return apply(index, entry);
     } catch (Throwable e) {
+      if (speculator.isPresent() && e instanceof SpeculativeMachine.Diverged diverged) {
+        throw diverged;
+      }
       MachineFaults.requireOwn(e);
       MachineFaults.requireWorkingDisk(setup, e);
       throw new StopsForGood.ApplyFailed(setup, index, entry, e);
@@ -320,7 +374,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     if (onDisk.isPresent()) {
       return onDisk.get().take(at, captured);
     }
-    StateMachine.Capture state = machine.capture();
+    StateMachine.Capture state = speculator.map(Speculator::capture).orElseGet(machine::capture);
     return () ->
         SnapshotWriter.write(
             setup.snapshots(), at.index(), at.term(), at.timeMillis(), captured, state);
@@ -329,6 +383,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   /** Reads on a thread that may block; all else waits until it is done. */
   private Behavior<Command> onRestore(Restore restore) {
     SnapshotMeta snapshot = restore.snapshot();
+    speculator.ifPresent(it -> it.beforeRestore(snapshot));
     if (onDisk.isPresent()) { // only links; and no thread may touch the folder after this actor
       return onRestored(new Restored(snapshot, failureOfReading(snapshot)));
     }
@@ -358,12 +413,18 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
 
   private Behavior<Command> onRestored(Restored restored) {
     SnapshotMeta snapshot = restored.snapshot();
+    Throwable cause = restored.failure().map(Throwable::getCause).orElse(null);
+    if (speculator.isPresent() && cause instanceof SpeculativeMachine.Diverged diverged) {
+      speculator.get().diverge(snapshot.index(), diverged);
+      return later.unstashAll(this);
+    }
     restored.failure().ifPresent(failure -> notRestored(snapshot, failure));
     appliedIndex = snapshot.index();
     restoredIndex = snapshot.index();
     appliedTerm = snapshot.term();
     appliedTime = snapshot.timeMillis();
     reportApplied(nextDeadline());
+    speculator.ifPresent(it -> it.onApplied(appliedIndex, this::whenAdmitted));
     return later.unstashAll(this);
   }
 
@@ -389,6 +450,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
 
   private Behavior<Command> onDelete(DeleteSnapshotsBefore before) {
     long index = before.snapshot().index();
+    speculator.ifPresent(it -> it.onSnapshotDurable(index));
     CompletableFuture.runAsync(
         () -> SnapshotWriter.deleteBefore(setup.snapshots(), index), diskJobs);
     return this;

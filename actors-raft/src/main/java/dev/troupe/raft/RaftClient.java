@@ -69,6 +69,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
   private Optional<String> leader = Optional.empty();
   private long leaderTerm;
   private boolean followsMember = true;
+  private boolean memberServes = true; // presumed anew with each leader
   private Optional<RaftNode.RoleChanged> ofMember = Optional.empty();
   private boolean flushScheduled;
   private boolean ticking;
@@ -116,6 +117,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
         .onMessage(FrameRefused.class, this::onFrameRefused)
         .onMessage(ReadRefused.class, this::onReadRefused)
         .onMessage(QueryFailed.class, this::onQueryFailed)
+        .onMessage(ClientMessage.NotServing.class, this::onNotServing)
         .onMessage(RaftNode.RoleChanged.class, this::onRoleChanged)
         .onMessage(Follow.class, this::onFollow)
         .onMessage(FollowMember.class, again -> onFollowMember())
@@ -172,7 +174,8 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     leader.ifPresent(
         to -> {
           writes.send(to, leaderTerm);
-          reads.send(followsMember && setup.settings().reads().atMember() ? setup.node() : to);
+          boolean atMember = followsMember && memberServes && setup.settings().reads().atMember();
+          reads.send(atMember ? setup.node() : to);
         });
     return this;
   }
@@ -255,6 +258,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
   private void turnTo(Optional<String> another, long term) {
     leader = another;
     leaderTerm = term;
+    memberServes = true;
     writes.leaderChanged();
     reads.leaderChanged();
     if (leader.isPresent()) {
@@ -262,6 +266,12 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
       reads.startOver();
       scheduleFlush();
     }
+  }
+
+  private Behavior<Command> onNotServing(ClientMessage.NotServing notServing) {
+    setup.bounds().onNotServing(notServing.why());
+    memberServes &= !notServing.member().equals(setup.node());
+    return this;
   }
 
   private Behavior<Command> onQueryFailed(QueryFailed failed) {

@@ -70,5 +70,7 @@ public final class RaftKryo implements KryoModule {
     table.add(158, RaftMessage.FromStorage.class);
     table.add(159, RaftMessage.TimeRequest.class);
     table.add(160, RaftMessage.TimeReply.class);
+    table.add(170, RaftMessage.SnapshotNeeded.class);
+    table.add(171, ClientMessage.NotServing.class);
   }
 }

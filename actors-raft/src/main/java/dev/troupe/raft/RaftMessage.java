@@ -74,6 +74,15 @@ sealed interface RaftMessage extends RaftNode.Command, KryoMessage {
    */
   record ReadIndexReply(String from, long term, long number, long index) implements RaftMessage {}
 
+  /**
+   * A follower has diverged ({@link Divergence}), and asks for a snapshot.
+   *
+   * @param index the least that the snapshot must cover
+   * @param unreadable it could not restore its last snapshot
+   */
+  record SnapshotNeeded(String from, long term, long index, boolean unreadable)
+      implements RaftMessage {}
+
   /** The leader hands over: the receiver has all of its log and stands at once (thesis 3.10). */
   record TimeoutNow(String from, long term) implements RaftMessage {}
 

@@ -47,6 +47,14 @@ public sealed interface RaftNotice {
       implements RaftNotice {}
 
   /**
+   * The member's code does not come to the state that was acknowledged. It serves nobody until it
+   * has another member's snapshot, which {@link SnapshotTaken} tells.
+   *
+   * @param why names the command and the remedy
+   */
+  record Diverged(String group, String member, String why) implements RaftNotice {}
+
+  /**
    * The member has stopped for good: started again it would come to the same. The others of its
    * group and the other groups of its node go on.
    *

@@ -28,6 +28,12 @@ interface RaftObserver {
   /** The member stops now, and is not started again. */
   default void stopped(String member, String why) {}
 
+  /** The member has a {@link SpeculativeMachine}. */
+  default void speculates(String member) {}
+
+  /** The member serves nobody until it is sent a snapshot. */
+  default void diverged(String member, String why) {}
+
   /** The member knows these entries to be committed, and hands them to its state machine. */
   default void committed(String member, long firstIndex, List<Entry> entries) {}
 

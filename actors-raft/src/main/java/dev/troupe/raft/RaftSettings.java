@@ -36,6 +36,16 @@ public record RaftSettings(
     return !config.hasPath(key) || config.getBoolean(key);
   }
 
+  /** The settings of one group with a {@link SpeculativeMachine}. */
+  record Replay(Duration time, long acceptsChangesUntil) {
+    static Replay of(Config config, String group) {
+      String until = PATH + "accept-changes-until.\"" + group + '"';
+      return new Replay(
+          config.getDuration(PATH + "snapshot.replay-time"),
+          config.hasPath(until) ? config.getLong(until) : 0);
+    }
+  }
+
   /** {@code troupe.raft.heartbeat-coalescing}. */
   public record Coalescing(int fromGroups, Duration window) {}
 

@@ -345,6 +345,16 @@ final class Replicator {
 
   // ---- snapshots
 
+  /** For a follower that has the log, but cannot use it. */
+  void sendSnapshot(String peer) {
+    followers.get(peer).forgetTransfers();
+    startTransfer(followers.get(peer));
+  }
+
+  boolean sendsSnapshot(String peer) {
+    return followers.get(peer).transfer != null;
+  }
+
   private void startTransfer(Progress follower) {
     follower.beginTransfer(new SnapshotSender(me, follower.peer));
     if (follower.transfersLost() > 1) {

@@ -24,6 +24,11 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  */
 abstract class Role extends AbstractBehavior<Command> {
 
+  /** A message that carries itself out in whichever role the member has, and changes no role. */
+  interface Task extends Command {
+    void at(Role role);
+  }
+
   protected final Member me;
 
   protected Role(Member me) {
@@ -85,6 +90,12 @@ abstract class Role extends AbstractBehavior<Command> {
         .onMessage(AdminDesk.MadeWay.class, this::onMadeWay)
         .onMessage(MovableMember.Request.class, request -> request.at(this))
         .onMessage(MemberControl.Request.class, request -> request.at(this))
+        .onMessage(
+            Role.Task.class,
+            task -> {
+              task.at(this);
+              return this;
+            })
         .onSignal(Terminated.class, gone -> onChildStopped(gone))
         .onSignal(PreRestart.class, signal -> onFailure())
         .onSignal(PostStop.class, signal -> onEnd())
@@ -118,6 +129,8 @@ abstract class Role extends AbstractBehavior<Command> {
       return onInstallSnapshot(m);
     } else if (message instanceof SnapshotReply m) {
       return inTerm(m, () -> onSnapshotReply(m, storage));
+    } else if (message instanceof RaftMessage.SnapshotNeeded m) {
+      return inTerm(m, () -> onSnapshotNeeded(m));
     } else if (message instanceof RaftMessage.TimeoutNow m) {
       return onTimeoutNow(m);
     } else if (message instanceof RaftMessage.TimeRequest m) {
@@ -253,6 +266,15 @@ abstract class Role extends AbstractBehavior<Command> {
   protected void onRejected(RaftMessage.AppendRejected reply, long storage) {}
 
   protected void onSnapshotReply(SnapshotReply reply, long storage) {}
+
+  protected void onSnapshotNeeded(RaftMessage.SnapshotNeeded ask) {}
+
+  protected void onSpeculated(Speculator.Speculated result) {}
+
+  /** Whether it has something to hand over before it may stop. */
+  protected boolean handsOverForStop() {
+    return false;
+  }
 
   protected void onReadIndex(RaftMessage.ReadIndex ask) {}
 
@@ -399,7 +421,8 @@ abstract class Role extends AbstractBehavior<Command> {
 
   private void answer(SnapshotReceiver.Written written, SnapshotReceiver.Progress progress) {
     SnapshotMeta snapshot = written.snapshot();
-    if (progress.complete() && !SnapshotRules.isStale(me.state(), snapshot, me.commitIndex())) {
+    long reachable = me.divergence().reachableIndex();
+    if (progress.complete() && !SnapshotRules.isStale(me.state(), snapshot, reachable)) {
       me.install(snapshot);
     }
     me.whenDurable(

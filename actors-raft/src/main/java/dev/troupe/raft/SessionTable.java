@@ -166,6 +166,14 @@ final class SessionTable {
     return new Captured(limits, sessions);
   }
 
+  SessionTable copy() {
+    SessionTable copy = new SessionTable(limits);
+    capture().sessions().forEach(session -> copy.byId.put(session.id(), session));
+    copy.byName.putAll(byName);
+    copy.bytes = bytes;
+    return copy;
+  }
+
   static void write(Captured captured, DataOutput out) throws IOException {
     out.writeInt(WITH_LIMITS);
     captured.limits().writeTo(out);

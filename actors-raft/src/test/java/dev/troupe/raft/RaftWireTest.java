@@ -125,6 +125,8 @@ class RaftWireTest {
         new RaftMessage.FromStorage(4711, new RaftMessage.AppendAccepted("n2", 7, 71, 3)));
     samples.put("time-request", new RaftMessage.TimeRequest("n2", 7, 5));
     samples.put("time-reply", new RaftMessage.TimeReply("n1", 7, 5, 99));
+    samples.put("snapshot-needed", new RaftMessage.SnapshotNeeded("n2", 7, 70, true));
+    samples.put("not-serving", new ClientMessage.NotServing("n2", "why"));
     samples.put("timeout-now", new RaftMessage.TimeoutNow("n1", 7));
     samples.put("vote-reply", new RaftMessage.VoteReply("n2", 7, true, false));
     samples.put("append-entries", new RaftMessage.AppendEntries("n1", 7, 71, 6, entries, 70, 1000));

@@ -107,6 +107,11 @@ final class Exercise implements RaftObserver {
   }
 
   @Override
+  public void diverged(String member, String why) {
+    next.diverged(member, why);
+  }
+
+  @Override
   public void heldUp(String member) {
     heldUp++;
     next.heldUp(member);

@@ -175,10 +175,16 @@ class RaftProperties implements RaftObserver {
     if (event instanceof RaftEvent.LogCompacted compacted) {
       written
           .difference(member, compacted.snapshot())
+          .filter(what -> comparesSnapshots())
           .ifPresent(what -> fail(Property.SAME_STATE, what));
     }
     lastIndexes.put(member, state.log().lastIndex());
     configurations.add(state.configuration());
+  }
+
+  /** False where members run two versions, which write one state in two ways. */
+  boolean comparesSnapshots() {
+    return true;
   }
 
   private static long timeOf(RaftLog log, long index) {

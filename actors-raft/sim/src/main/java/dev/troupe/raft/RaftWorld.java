@@ -157,7 +157,7 @@ final class RaftWorld implements AutoCloseable {
                   world.random(),
                   network,
                   snapshots,
-                  () -> parts.stateMachine(world.nodeName()),
+                  parts.maker(world.nodeName()),
                   client,
                   exercise);
           ActorRef<RaftNode.Command> member =

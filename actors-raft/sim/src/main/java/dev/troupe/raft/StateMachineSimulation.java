@@ -1,14 +1,13 @@
 package dev.troupe.raft;
 
 import dev.troupe.raft.WorkloadRun.Subject;
+import dev.troupe.raft.typed.BehaviorScenario;
 import dev.troupe.raft.typed.RaftBehavior;
 import dev.troupe.raft.typed.RaftRequest;
-import dev.troupe.raft.typed.SimulatedBehavior;
 import dev.troupe.testkit.judge.Model;
 import dev.troupe.testkit.sim.Nemesis;
 import dev.troupe.testkit.sim.NemesisPlan;
 import dev.troupe.testkit.sim.Shrinker;
-import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.Simulation;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,14 +30,14 @@ public final class StateMachineSimulation implements Simulation<RunReport> {
   private static final RunSettings USUAL =
       new RunSettings(3, 3, 100, Duration.ofSeconds(8), Duration.ofSeconds(3));
 
-  private final Function<Sim, Subject> subject;
+  private final Function<WorkloadRun, Subject> subject;
   private final RunSettings settings;
   private final BiConsumer<RaftWorld, Duration> faults;
   private final String config;
   private final Optional<Consumer<String>> trace;
 
   private StateMachineSimulation(
-      Function<Sim, Subject> subject,
+      Function<WorkloadRun, Subject> subject,
       RunSettings settings,
       BiConsumer<RaftWorld, Duration> faults,
       String config,
@@ -61,27 +60,27 @@ public final class StateMachineSimulation implements Simulation<RunReport> {
       Supplier<? extends StateMachine> machine,
       Function<String, SimWorkload> clients,
       Model<?> model) {
-    return usual(sim -> new Subject(machine, clients, model));
+    return usual(run -> new WorkloadRun.PlainSubject(machine, clients, model));
   }
 
   /**
    * The same for a typed behavior, which is its own model. A run also fails if a handler is not
-   * deterministic or changes its state in place, or if a value does not survive its serializer.
-   * States, requests and replies need {@code equals} and {@code hashCode}.
+   * deterministic, changes its state in place or always throws, or if a value does not survive its
+   * serializer. States, requests and replies need {@code equals} and {@code hashCode}.
    *
    * @param requests draws a client's next command or query from the generator alone
    */
   public static StateMachineSimulation of(
       RaftBehavior<?> behavior, Function<RandomGenerator, ? extends RaftRequest<?>> requests) {
-    return usual(
-        sim -> {
-          SimulatedBehavior<?> simulated = new SimulatedBehavior<>(sim, behavior);
-          SimWorkload workload = random -> simulated.request(requests.apply(random));
-          return new Subject(simulated.stateMachine(), client -> workload, simulated);
-        });
+    return of(BehaviorScenario.of(behavior, requests));
   }
 
-  private static StateMachineSimulation usual(Function<Sim, Subject> subject) {
+  /** As {@link #of(RaftBehavior, Function)}, with the scenario's checks and its next version. */
+  public static StateMachineSimulation of(BehaviorScenario<?> scenario) {
+    return usual(run -> new ScenarioSubject(run, scenario));
+  }
+
+  private static StateMachineSimulation usual(Function<WorkloadRun, Subject> subject) {
     return new StateMachineSimulation(
         subject, USUAL, RunConditions::playFaults, "", Optional.empty());
   }
@@ -127,13 +126,15 @@ public final class StateMachineSimulation implements Simulation<RunReport> {
   @Override
   public RunReport run(long seed) {
     try (WorkloadRun run = new WorkloadRun(seed, settings.members(), config)) {
-      run.begin(subject.apply(run.world.sim));
+      Subject tested = subject.apply(run);
+      run.begin(tested);
       trace.ifPresent(run.world.sim::traceTo);
       for (int i = 1; i <= settings.clients(); i++) {
         String name = "client" + i;
         run.addClient(name, settings.pace());
       }
-      faults.accept(run.world, settings.faults());
+      Runnable playFaults = () -> faults.accept(run.world, settings.faults());
+      tested.upgrade().ifPresentOrElse(it -> it.during(settings.faults(), playFaults), playFaults);
       run.world.sim.runFor(settings.quiet());
       return run.finish();
     }

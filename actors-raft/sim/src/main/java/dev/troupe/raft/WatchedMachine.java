@@ -18,9 +18,9 @@ record WatchedMachine(StateMachine machine, Watcher watcher) implements StateMac
   }
 
   /** The commands with which {@link RaftWorld#finish} ends a run are text, and lack this mark. */
-  private static final byte NUMBERED = 0;
+  static final byte NUMBERED = 0;
 
-  private static final int HEADER = 1 + Integer.BYTES;
+  static final int HEADER = 1 + Integer.BYTES;
 
   WatchedMachine {
     Objects.requireNonNull(machine, "the supplier has returned null");

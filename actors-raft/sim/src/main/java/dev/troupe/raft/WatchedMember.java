@@ -44,6 +44,11 @@ final class WatchedMember implements RaftObserver {
   }
 
   @Override
+  public void diverged(String member, String why) {
+    notices.diverged(member, why);
+  }
+
+  @Override
   public void stopped(String member, String why) {
     notices.stopped(member, why);
   }

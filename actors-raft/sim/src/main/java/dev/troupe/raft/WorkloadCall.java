@@ -4,7 +4,11 @@ import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;
+import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 
 /** One request of a {@link SimWorkload}: what its client was told, and what the members did. */
 final class WorkloadCall extends Call {
@@ -86,6 +90,24 @@ final class WorkloadCall extends Call {
           .invoke(client, request.key(), request.input(), began.toNanos())
           .ok(decode(reply.bytes()), reply.at().toNanos());
     }
+  }
+
+  /** The inputs and outputs of the executed calls, by the time of their first execution. */
+  static List<Map.Entry<Object, Object>> outputs(List<WorkloadCall> calls) {
+    return calls.stream()
+        .filter(call -> call.first != null || call.told != null)
+        .sorted(
+            Comparator.comparing((WorkloadCall call) -> call.earliest().at())
+                .thenComparing(call -> call.first == null ? Long.MAX_VALUE : call.first.index()))
+        .<Map.Entry<Object, Object>>map(
+            call ->
+                new SimpleImmutableEntry<>(
+                    call.request.input(), call.decode(call.earliest().bytes())))
+        .toList();
+  }
+
+  private Reply earliest() {
+    return first == null ? told : first.reply();
   }
 
   private Object decode(byte[] reply) {

@@ -6,8 +6,12 @@ import dev.troupe.testkit.judge.Model;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
@@ -22,14 +26,51 @@ final class WorkloadRun implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   /** The application's parts under test. */
-  record Subject(
-      Supplier<? extends StateMachine> machine,
-      Function<String, SimWorkload> clients,
-      Model<?> model) {}
+  interface Subject {
+    StateMachine machine(String node, WatchedMachine.Watcher watcher);
+
+    SimWorkload workload(String client, String node);
+
+    Optional<Model<?>> model();
+
+    default boolean speculates() {
+      return false;
+    }
+
+    default Optional<RollingUpgrade> upgrade() {
+      return Optional.empty();
+    }
+
+    /** Gets each request's input with its output, in the order in which they took effect. */
+    default void judge(List<Map.Entry<Object, Object>> outputs) {}
+
+    default void close() {}
+  }
+
+  /** A state machine of the byte API. */
+  record PlainSubject(
+      Supplier<? extends StateMachine> maker, Function<String, SimWorkload> clients, Model<?> rules)
+      implements Subject {
+    @Override
+    public StateMachine machine(String node, WatchedMachine.Watcher watcher) {
+      return new WatchedMachine(maker.get(), watcher);
+    }
+
+    @Override
+    public SimWorkload workload(String client, String node) {
+      return clients.apply(client);
+    }
+
+    @Override
+    public Optional<Model<?>> model() {
+      return Optional.of(rules);
+    }
+  }
 
   final RaftWorld world;
   private final List<WorkloadCall> calls = new ArrayList<>();
   private final List<Cancellable> clients = new ArrayList<>();
+  private final SortedMap<String, String> divergences = new TreeMap<>();
   private Optional<String> stopped = Optional.empty();
   private Subject subject;
 
@@ -53,9 +94,14 @@ final class WorkloadRun implements AutoCloseable {
 
       @Override
       public StateMachine stateMachine(String node) {
-        return new WatchedMachine(
-            subject.machine().get(),
-            (number, index, reply) -> calls.get(number).appliedBy(node, index, reply));
+        return subject.machine(
+            node, (number, index, reply) -> calls.get(number).appliedBy(node, index, reply));
+      }
+
+      @Override
+      public Supplier<StateMachine> maker(String node) {
+        SpeculativeMachine.Maker speculative = () -> stateMachine(node);
+        return subject.speculates() ? speculative : () -> stateMachine(node);
       }
 
       @Override
@@ -65,16 +111,48 @@ final class WorkloadRun implements AutoCloseable {
           public void stopped(String member, String why) {
             stopped = Optional.of(why);
           }
+
+          @Override
+          public void diverged(String member, String why) {
+            divergences.put(member, why);
+            if (subject.upgrade().isEmpty()) {
+              stopped(member, why);
+            }
+          }
+
+          @Override
+          public void recovered(String member, RaftState state) {
+            divergences.remove(member);
+            super.recovered(member, state);
+          }
+
+          @Override
+          public void recorded(String member, RaftEvent event, RaftState state) {
+            if (event instanceof RaftEvent.SnapshotInstalled) {
+              divergences.remove(member);
+            }
+            super.recorded(member, event, state);
+          }
+
+          @Override
+          boolean comparesSnapshots() {
+            return subject.upgrade().isEmpty();
+          }
         };
       }
     };
   }
 
+  /** A view of why members do not serve just now. */
+  Collection<String> divergences() {
+    return divergences.values();
+  }
+
   /** Clients are put on the nodes in turn. */
   void addClient(String name, Duration pace) {
     List<SimNode> nodes = List.copyOf(world.sim.nodes());
-    Client client =
-        new Client(name, nodes.get(clients.size() % nodes.size()), subject.clients().apply(name));
+    SimNode node = nodes.get(clients.size() % nodes.size());
+    Client client = new Client(name, node, subject.workload(name, node.name()));
     clients.add(world.sim.events(name, pace, client::ask));
   }
 
@@ -83,15 +161,18 @@ final class WorkloadRun implements AutoCloseable {
     clients.forEach(Cancellable::cancel);
     world.sim.runUntil(
         "every call has ended", () -> calls.stream().noneMatch(WorkloadCall::isUnderWay), PATIENCE);
+    subject.upgrade().ifPresent(RollingUpgrade::awaitTakeover);
     world.sim.runUntil("the group commits", () -> world.properties.committedIndex() > 0, PATIENCE);
     Exercised exercised = world.exercised();
     world.finish();
     History history = new History();
     calls.forEach(call -> call.addTo(history));
-    Optional<String> violation = Linearizability.violation(history, subject.model());
+    Optional<String> violation =
+        subject.model().flatMap(model -> Linearizability.violation(history, model));
     if (violation.isPresent()) {
       throw world.sim.failure("linearizability", violation.get());
     }
+    subject.judge(WorkloadCall.outputs(calls));
     int answered = (int) calls.stream().filter(WorkloadCall::isAnswered).count();
     return RunReport.of(world, calls.size(), answered, exercised);
   }
@@ -99,6 +180,9 @@ final class WorkloadRun implements AutoCloseable {
   @Override
   public void close() {
     world.close();
+    if (subject != null) {
+      subject.close();
+    }
   }
 
   private final class Client {

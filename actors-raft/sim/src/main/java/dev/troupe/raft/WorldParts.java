@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import dev.troupe.testkit.sim.SimNodeContext;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
@@ -52,6 +53,10 @@ interface WorldParts {
   /** Made anew whenever the node's member starts. */
   default StateMachine stateMachine(String node) {
     return new AppendStore();
+  }
+
+  default Supplier<StateMachine> maker(String node) {
+    return () -> stateMachine(node);
   }
 
   /** Called before a message goes from one node to another; false if it is lost. */

@@ -2,9 +2,11 @@ package dev.troupe.raft.typed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.typesafe.config.Config;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.serialization.DisabledJavaSerializer;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.serialization.Serializer;
@@ -12,6 +14,8 @@ import org.apache.pekko.serialization.Serializers;
 
 /** Stores a value as its Pekko serializer's id, its manifest and its bytes. Null has no bytes. */
 final class PekkoCodec implements Codec {
+  private static final String MIGRATIONS = "pekko.serialization.jackson.migrations";
+
   private final Serialization serialization;
 
   PekkoCodec(ClassicActorSystemProvider system) {
@@ -38,6 +42,29 @@ final class PekkoCodec implements Codec {
           "cannot serialize %s (see pekko.actor.serialization-bindings): %s"
               .formatted(value.getClass().getName(), e),
           e);
+    }
+  }
+
+  @Override
+  public String manifest(Object value) {
+    Serializer serializer = serialization.findSerializerFor(value);
+    return serializer.identifier() + " " + Serializers.manifestFor(serializer, value);
+  }
+
+  @Override
+  public boolean migrates(String simpleName) {
+    Config config = serialization.system().settings().config();
+    return config.hasPath(MIGRATIONS)
+        && config.getObject(MIGRATIONS).keySet().stream()
+            .anyMatch(name -> name.endsWith("." + simpleName) || name.endsWith("$" + simpleName));
+  }
+
+  /** False if no value of this very class can be written. */
+  boolean hasSerializer(Class<?> type) {
+    try {
+      return !(serialization.serializerFor(type) instanceof DisabledJavaSerializer);
+    } catch (Exception notBound) {
+      return false;
     }
   }
 

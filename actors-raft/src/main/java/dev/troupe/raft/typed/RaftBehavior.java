@@ -1,8 +1,11 @@
 package dev.troupe.raft.typed;
 
 import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.SpeculativeMachine;
 import dev.troupe.raft.StateMachine;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -10,19 +13,38 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.slf4j.LoggerFactory;
 
 /**
  * Defines a replicated actor by its first state and its handlers. Instances are immutable.
  *
- * <p>Every member runs each command's handler, and runs it again after a restart. So a handler must
- * depend on its arguments alone, and must not change them. Later versions of the application must
- * keep each command's simple class name and its effect.
+ * <p>Every member runs each command's handler, and may run it again. So a handler must depend on
+ * its arguments alone, and must not change them. A member whose version of the application would
+ * change the acknowledged state takes another member's snapshot, and serves nobody until it has
+ * one.
  *
  * @param <S> the state's type; it needs a Pekko serializer
  */
 public final class RaftBehavior<S> {
   record Handler<S>(
-      Class<?> type, boolean isCommand, BiFunction<S, Object, RaftEffect<S, ?>> function) {
+      Class<?> type,
+      Type replyType,
+      boolean isCommand,
+      BiFunction<S, Object, RaftEffect<S, ?>> function) {
+    Handler(Class<?> type, boolean isCommand, BiFunction<S, Object, RaftEffect<S, ?>> function) {
+      this(type, replyTypeOf(type), isCommand, function);
+    }
+
+    private static Type replyTypeOf(Class<?> request) {
+      for (Type declared : request.getGenericInterfaces()) {
+        if (declared instanceof ParameterizedType generic
+            && generic.getRawType() == RaftRequest.class) {
+          return generic.getActualTypeArguments()[0];
+        }
+      }
+      return Object.class;
+    }
+
     String name() {
       return type.getSimpleName();
     }
@@ -53,9 +75,8 @@ public final class RaftBehavior<S> {
   }
 
   /**
-   * The same with a handler for one concrete class of commands. If it throws an exception, the
-   * state stays and the caller gets a {@link RaftRequestException}. An {@link Error} stops the
-   * member, because the others may not have met it.
+   * Returns a copy with a handler for one concrete class of commands. If it throws, an {@link
+   * Error} too, the state stays and the caller gets a {@link RaftRequestException}.
    */
   public <R, C extends RaftRequest<R>> RaftBehavior<S> onCommand(
       Class<C> type, BiFunction<S, C, RaftEffect<S, R>> handler) {
@@ -94,12 +115,29 @@ public final class RaftBehavior<S> {
    * @throws IllegalArgumentException if the first state cannot be serialized and read back
    */
   public Supplier<StateMachine> stateMachine(ClassicActorSystemProvider system) {
-    return stateMachine(new PekkoCodec(system));
+    PekkoCodec codec = new PekkoCodec(system);
+    handlers.forEach(handler -> logUnboundReply(handler, codec));
+    return stateMachine(codec);
+  }
+
+  /** It does not stop the start, since the handler may always reply null. */
+  private void logUnboundReply(Handler<S> handler, PekkoCodec codec) {
+    Class<?> reply = Fingerprint.raw(handler.replyType());
+    boolean exact = Modifier.isFinal(reply.getModifiers()) && reply != Void.class;
+    if (exact && !codec.hasSerializer(reply)) {
+      LoggerFactory.getLogger(RaftBehavior.class)
+          .error(
+              "{}: {} will fail, because its reply {} has no serializer in"
+                  + " pekko.actor.serialization-bindings",
+              group(),
+              handler.name(),
+              reply.getName());
+    }
   }
 
   Supplier<StateMachine> stateMachine(Codec codec) {
     byte[] first = codec.writeChecked(firstState);
-    return () -> new TypedMachine<>(this, codec, first);
+    return (SpeculativeMachine.Maker) () -> new TypedMachine<>(this, codec, first);
   }
 
   /**

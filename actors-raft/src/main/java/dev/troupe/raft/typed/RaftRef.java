@@ -1,11 +1,13 @@
 package dev.troupe.raft.typed;
 
+import dev.troupe.raft.Call;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.typed.RaftRequestException.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +17,7 @@ import org.apache.pekko.actor.NoSerializationVerificationNeeded;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.pattern.StatusReply;
 
 /**
@@ -35,6 +38,8 @@ public final class RaftRef {
       Objects.requireNonNull(replyTo, "replyTo");
     }
   }
+
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
   private final ActorSystem<?> system;
   private final Requests requests;
@@ -65,12 +70,42 @@ public final class RaftRef {
    * @return completes on the default dispatcher, or fails with a {@link RaftRequestException}
    */
   public <R> CompletionStage<R> ask(RaftRequest<R> request, Duration timeout) {
-    AskCall<R> call;
     try {
-      call = new AskCall<>(requests.encode(request), timeout);
+      byte[] frame = requests.encode(request);
+      return send(Requests.kindOf(frame), frame, timeout);
     } catch (RaftRequestException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  /**
+   * Has every voter take a snapshot, so that no later version runs the commands so far again.
+   *
+   * @return completes when one voter has it on disk, from which the others can take it; or fails
+   *     with a {@link RaftRequestException}
+   */
+  public CompletionStage<Void> snapshot(Duration timeout) {
+    return this.<Long>send(Call.Kind.WRITE, Control.TAKE_SNAPSHOT.frame(""), timeout)
+        .thenCompose(index -> awaitSnapshot(index, timeout));
+  }
+
+  private CompletionStage<Void> awaitSnapshot(long index, Duration left) {
+    if (left.isNegative()) {
+      return CompletableFuture.failedFuture(
+          new RaftRequestException(Outcome.UNKNOWN, "the snapshot is not on disk yet", null));
+    }
+    Callable<CompletionStage<Void>> again = () -> awaitSnapshot(index, left.minus(LOOK_AGAIN));
+    return this.<Boolean>send(
+            Call.Kind.READ, Control.HAS_SNAPSHOT.frame(Long.toString(index)), left.plus(LOOK_AGAIN))
+        .thenCompose(
+            taken ->
+                taken
+                    ? CompletableFuture.completedFuture(null)
+                    : Patterns.after(LOOK_AGAIN, system, again));
+  }
+
+  private <R> CompletionStage<R> send(Call.Kind kind, byte[] frame, Duration timeout) {
+    AskCall<R> call = new AskCall<>(kind, frame, timeout);
     waiting.add(call);
     if (terminated) {
       failWaiting();
@@ -102,8 +137,8 @@ public final class RaftRef {
     private final CompletableFuture<R> reply = new CompletableFuture<>();
     private final long nanos;
 
-    AskCall(byte[] request, Duration timeout) {
-      super(requests, Requests.kindOf(request), request);
+    AskCall(Kind kind, byte[] request, Duration timeout) {
+      super(requests, kind, request);
       // Deadlines are compared by their differences, which must not overflow.
       this.nanos = Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 4);
     }

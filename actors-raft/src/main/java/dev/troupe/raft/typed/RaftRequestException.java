@@ -7,8 +7,8 @@ public final class RaftRequestException extends RuntimeException {
   /** The fate of the request. */
   public enum Outcome {
     /**
-     * It had no effect, because its handler threw, or it lacks a handler or a serializer, or is too
-     * large.
+     * It had no effect, because its handler threw, or it is too large, or it lacks a handler, or it
+     * or a command's reply lacks a serializer.
      */
     REJECTED,
     /** It had no effect, because the group did not take it. You may repeat it. */

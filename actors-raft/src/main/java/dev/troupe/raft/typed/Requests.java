@@ -3,6 +3,7 @@ package dev.troupe.raft.typed;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.typed.RaftRequestException.Outcome;
+import java.util.Optional;
 
 /**
  * Encodes a caller's requests and decodes their replies. Failures are {@link
@@ -13,7 +14,6 @@ record Requests(RaftBehavior<?> behavior, Codec codec) {
     try {
       byte tag = behavior.handlerOf(request).isCommand() ? Tagged.COMMAND : Tagged.QUERY;
       byte[] bytes = codec.write(request);
-      // A command that the members cannot read and handle would stop them all.
       Object copy = codec.read(bytes);
       if (!request.getClass().isInstance(copy)) {
         throw new IllegalArgumentException(
@@ -41,7 +41,7 @@ record Requests(RaftBehavior<?> behavior, Codec codec) {
     return Tagged.is(Tagged.COMMAND, request) ? Call.Kind.WRITE : Call.Kind.READ;
   }
 
-  RaftRequestException failure(byte[] request, CallFailure failure) {
+  RaftRequestException failure(byte[] request, CallFailure failure, Optional<String> refusal) {
     Outcome outcome =
         switch (failure) {
           case TOO_LARGE, QUERY_FAILED -> Outcome.REJECTED;
@@ -54,7 +54,8 @@ record Requests(RaftBehavior<?> behavior, Codec codec) {
     String advice =
         switch (failure) {
           case NO_LEADER, UNKNOWN_OUTCOME ->
-              "; a majority of the voters must run it and be reachable";
+              "; " + refusal.orElse("a majority of the voters must run it and be reachable");
+          case BUSY -> refusal.map(why -> "; " + why).orElse("");
           case TOO_LARGE -> "; see troupe.raft.max-command-bytes";
           default -> "";
         };

@@ -2,6 +2,7 @@ package dev.troupe.raft.typed;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pekko.pattern.StatusReply;
 
@@ -26,7 +27,8 @@ abstract class TypedCall<R> extends Call {
 
   @Override
   protected final void onFailure(CallFailure failure) {
-    ended(() -> StatusReply.error(requests.failure(payload(), failure)));
+    Optional<String> refusal = lastRefusalOfMember();
+    ended(() -> StatusReply.error(requests.failure(payload(), failure, refusal)));
   }
 
   @SuppressWarnings("unchecked") // RaftBehavior ties each handler's reply to its request's type

@@ -1,144 +1,341 @@
 package dev.troupe.raft.typed;
 
-import dev.troupe.raft.StateMachine;
-import dev.troupe.raft.typed.RaftBehavior.Handler;
+import dev.troupe.raft.SpeculativeMachine;
+import dev.troupe.raft.typed.Handlers.Request;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.SortedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs a behavior's handlers as the state machine of one member. */
-final class TypedMachine<S> implements StateMachine {
+final class TypedMachine<S> implements SpeculativeMachine {
   private static final Logger LOG = LoggerFactory.getLogger(TypedMachine.class);
-  private static final int SNAPSHOT_FORMAT = 1;
-  private static final String UPGRADE =
-      "; restart this member with a version of the application that knows it";
+  private static final String CAUSES = ", because the code was edited or is not deterministic";
+
+  /** A request that this leader has run, and whose entry is not applied yet. */
+  private record Ahead(long index, boolean isCommand, byte[] reply) {}
 
   private final RaftBehavior<S> behavior;
   private final Codec codec;
-
-  /**
-   * Snapshots name these, since an old member's serializer may silently drop what a new command has
-   * added to the state.
-   */
-  private final SortedSet<String> executedCommands = new TreeSet<>();
-
-  private S state;
+  private final Handlers<S> handlers;
+  private final Queue<Ahead> ahead = new ArrayDeque<>();
+  private final List<Outcomes.Command> batch = new ArrayList<>();
+  private StateHistory<S> history;
+  private OutcomeCheck check = new OutcomeCheck();
+  private long speculatedTo;
+  private boolean cutShort;
+  private boolean unchecked;
+  private boolean acceptsChanges;
+  private boolean warnedOfCycle;
+  private boolean wantsSnapshot;
+  private long snapshotIndex;
+  private volatile Optional<String> snapshotFailure = Optional.empty();
 
   TypedMachine(RaftBehavior<S> behavior, Codec codec, byte[] firstState) {
     this.behavior = behavior;
     this.codec = codec;
-    this.state = readState(firstState);
+    this.handlers = new Handlers<>(behavior, codec);
+    this.history = historyFrom(firstState);
+  }
+
+  private StateHistory<S> historyFrom(byte[] state) {
+    return new StateHistory<>(codec, behavior.firstState().getClass(), handlers::rerun, state);
+  }
+
+  S state() {
+    return history.state();
+  }
+
+  // ---- the leader, before the log
+
+  @Override
+  public Execution speculate(long index, byte[] frame) {
+    speculatedTo = index;
+    if (Tagged.is(Tagged.QUERY, frame)) {
+      byte[] reply = answer(index, frame);
+      ahead.add(new Ahead(index, false, reply));
+      return new Execution(frame, reply);
+    }
+    Request<S> command;
+    try {
+      command = handlers.read(frame, Tagged.COMMAND);
+    } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
+      return rejected("the leader cannot read the command; upgrade all voters first: " + e);
+    }
+    int request = command.fingerprint();
+    RaftEffect<S, ?> effect;
+    try {
+      effect = command.runOn(state());
+    } catch (Throwable e) { // the log gets only the rejection, so no other member meets it
+      repair();
+      return rejected(handlers.threw(command, e));
+    }
+    byte[] reply;
+    try {
+      reply = handlers.checkedReply(effect.reply());
+    } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
+      repair();
+      return rejected("the reply to %s cannot be sent: %s".formatted(command.name(), e));
+    }
+    ahead.add(new Ahead(index, true, reply));
+    history.add(frame, effect.state());
+    batch.add(new Outcomes.Command(request, command.fingerprintOf(effect.reply())));
+    return new Execution(frame, reply);
+  }
+
+  private Execution rejected(String why) {
+    byte[] frame = Control.REJECTION.frame(why);
+    return new Execution(frame, query(frame));
+  }
+
+  @Override
+  public byte[] outcomes(long index) {
+    speculatedTo = Math.max(speculatedTo, index);
+    unchecked = !history.affordsFingerprint();
+    OptionalLong state = unchecked ? OptionalLong.empty() : history.fingerprint();
+    if (!unchecked && state.isEmpty() && !warnedOfCycle) {
+      warnedOfCycle = true;
+      LOG.warn(
+          "{}: the state has a cycle or is nested too deeply, so only commands and replies are"
+              + " compared after an edit; mark references back to a parent as transient",
+          behavior.group());
+    }
+    byte[] bytes = new Outcomes(batch, state).toBytes();
+    batch.clear();
+    return bytes;
+  }
+
+  @Override
+  public boolean isUnchecked() {
+    return unchecked;
+  }
+
+  @Override
+  public void abandon() {
+    speculatedTo = 0;
+    ahead.clear();
+    if (history.dropUncommitted()) {
+      repair();
+    }
+  }
+
+  private void repair() {
+    try {
+      var unused = history.repair();
+    } catch (StackOverflowError e) {
+      var unused = DeepStack.call(history::repair);
+    }
+  }
+
+  // ---- all members, behind the log
+
+  @Override
+  public void expect(long index, byte[] outcomes) {
+    if (index > speculatedTo) {
+      check.begin(Outcomes.of(outcomes));
+      endBatchIfWhole(index);
+    }
+    cutShort = false;
+  }
+
+  /** Of a batch that was committed only in part, the new leader's next fingerprint decides. */
+  @Override
+  public void newLeader(long timeMillis) {
+    cutShort |= check.isUnderWay();
+    check = new OutcomeCheck();
   }
 
   @Override
   public byte[] apply(long index, long timeMillis, byte[] frame) {
+    if (Control.of(frame).equals(Optional.of(Control.TAKE_SNAPSHOT))) {
+      wantsSnapshot = true;
+      snapshotFailure = Optional.empty();
+    }
+    if (!ahead.isEmpty() && ahead.peek().index() == index) {
+      Ahead own = ahead.remove();
+      if (own.isCommand()) {
+        history.commit();
+      }
+      return own.reply();
+    }
     if (Tagged.is(Tagged.QUERY, frame)) {
-      return query(frame);
+      return answer(index, frame);
     }
+    cutShort = false; // a leader of format 4 writes no fingerprints
+    byte[] reply = applyCommand(index, frame);
+    endBatchIfWhole(index);
+    return reply;
+  }
+
+  private byte[] applyCommand(long index, byte[] frame) {
     try {
-      return handle(frame, Tagged.COMMAND);
-    } catch (IllegalArgumentException unknown) { // others execute it, so it must not be skipped
-      throw new IllegalStateException(
-          "unknown command: " + unknown.getMessage() + UPGRADE, unknown);
+      try {
+        return run(index, frame);
+      } catch (StackOverflowError e) {
+        return DeepStack.call(
+            () -> {
+              var unused = history.repair();
+              return run(index, frame);
+            });
+      }
+    } catch (Diverged e) {
+      diverge(e.getMessage(), e.getCause());
+    } catch (AssertionError | LinkageError | StackOverflowError e) {
+      diverge("the command at entry %s fails here with %s".formatted(index, e), e);
     }
+    repair();
+    if (check.isUnderWay()) {
+      check.skip();
+    }
+    return Tagged.of(Tagged.REJECTED, "the operator has skipped the command");
+  }
+
+  private byte[] run(long index, byte[] frame) {
+    Request<S> command;
+    try {
+      command = handlers.read(frame, Tagged.COMMAND);
+    } catch (IllegalArgumentException e) {
+      throw new Diverged("entry %s is an unknown command: %s".formatted(index, e.getMessage()), e);
+    }
+    int request = command.fingerprint();
+    RaftEffect<S, ?> effect;
+    try {
+      effect = command.runOn(state());
+    } catch (Exception e) {
+      if (check.isUnderWay()) {
+        throw new Diverged(
+            "the command %s at entry %s was acknowledged, but throws %s"
+                .formatted(command.name(), index, e),
+            e);
+      }
+      commit(frame, state()); // format 4 has no outcomes, and keeps a change in place
+      return Tagged.of(Tagged.REJECTED, handlers.threw(command, e));
+    }
+    byte[] reply = handlers.reply(effect.reply());
+    Outcomes.Command own = new Outcomes.Command(request, command.fingerprintOf(effect.reply()));
+    commit(frame, effect.state());
+    return !check.isUnderWay() || check.next(index, command.name(), own)
+        ? reply
+        : Tagged.of(Tagged.REPLY_LOST, "another version of the application has run the command");
+  }
+
+  private void commit(byte[] frame, S next) {
+    history.add(frame, next);
+    history.commit();
+  }
+
+  private void endBatchIfWhole(long index) {
+    check.endIfWhole(index, history::fingerprint).ifPresent(why -> diverge(why + CAUSES, null));
+  }
+
+  /** Returns only if the operator has accepted the changes. */
+  private void diverge(String why, Throwable cause) {
+    if (!acceptsChanges) {
+      throw new Diverged(why, cause);
+    }
+    if (!wantsSnapshot) {
+      LOG.warn("{}: accepted by troupe.raft.accept-changes-until: {}", behavior.group(), why);
+    }
+    wantsSnapshot = true;
+  }
+
+  @Override
+  public void acceptChanges(boolean accepts) {
+    acceptsChanges = accepts;
+  }
+
+  @Override
+  public boolean isSettled() {
+    return ahead.isEmpty() && !check.isUnderWay() && !cutShort;
+  }
+
+  // ---- queries
+
+  private byte[] answer(long index, byte[] frame) {
+    boolean snapshot = Control.of(frame).equals(Optional.of(Control.TAKE_SNAPSHOT));
+    return snapshot ? handlers.reply(index) : query(frame);
   }
 
   @Override
   public byte[] query(byte[] frame) {
-    try {
-      return handle(frame, Tagged.QUERY);
-    } catch (IllegalArgumentException | AssertionError | LinkageError | StackOverflowError e) {
-      return Tagged.of(Tagged.REJECTED, "the answering member cannot run the query: " + e);
+    Optional<Control> control = Control.of(frame);
+    if (control.isEmpty()) {
+      return handlers.query(state(), frame);
     }
+    if (control.get() != Control.HAS_SNAPSHOT) {
+      return Tagged.of(Tagged.REJECTED, Control.text(frame));
+    }
+    boolean taken = snapshotIndex >= Long.parseLong(Control.text(frame));
+    return snapshotFailure
+        .filter(failure -> !taken)
+        .map(failure -> Tagged.of(Tagged.REJECTED, failure))
+        .orElseGet(() -> handlers.reply(taken));
   }
 
-  private byte[] handle(byte[] frame, byte tag) {
-    Object request = codec.read(Tagged.body(frame));
-    Handler<S> handler = behavior.handlerOf(request);
-    if (!Tagged.is(tag, frame) || handler.isCommand() != (tag == Tagged.COMMAND)) {
-      throw new IllegalArgumentException(handler.name() + " was sent as another kind of request");
-    }
-    RaftEffect<S, ?> effect;
-    try {
-      effect = handler.function().apply(state, request);
-    } catch (Exception e) {
-      LOG.warn("{}: the handler of {} threw", behavior.group(), handler.name(), e);
-      return Tagged.of(Tagged.REJECTED, "the handler of " + handler.name() + " threw " + e);
-    }
-    if (handler.isCommand()) {
-      state = effect.state();
-      executedCommands.add(handler.name());
-    }
-    return reply(effect.reply());
+  // ---- snapshots
+
+  @Override
+  public boolean takeSnapshotWish() {
+    boolean wanted = wantsSnapshot;
+    wantsSnapshot = false;
+    return wanted;
   }
 
-  /** The command counts even if this fails: the state must not depend on one member's bindings. */
-  private byte[] reply(Object reply) {
-    try {
-      return Tagged.of(Tagged.REPLY, codec.write(reply));
-    } catch (IllegalArgumentException e) {
-      return Tagged.of(Tagged.REPLY_LOST, e.getMessage());
-    }
+  @Override
+  public void onSnapshot(long index) {
+    snapshotIndex = Math.max(snapshotIndex, index);
   }
 
   /** Serializes at once, so that a handler which changes its state in place spoils no snapshot. */
   @Override
   public Capture capture() {
-    List<String> commands = List.copyOf(executedCommands);
+    StateHistory<S> of = history;
+    long position = of.position();
+    S state = of.state();
     try {
       byte[] bytes = codec.write(state);
-      return out -> write(commands, bytes, new DataOutputStream(out));
+      SortedMap<String, Long> sums = Fingerprint.byField(state);
+      return out -> {
+        try {
+          TypedSnapshot.verified(codec, state, sums, bytes).writeTo(new DataOutputStream(out));
+          of.offer(position, bytes);
+        } catch (IllegalArgumentException e) {
+          throw failed(e);
+        }
+      };
     } catch (IllegalArgumentException e) {
       return out -> {
-        throw new IOException(e.getMessage(), e);
+        throw failed(e);
       };
     }
   }
 
-  private void write(List<String> commands, byte[] bytes, DataOutputStream out) throws IOException {
-    var unused = readSnapshot(bytes); // an unreadable snapshot must not replace the log
-    out.writeByte(SNAPSHOT_FORMAT);
-    out.writeInt(commands.size());
-    for (String command : commands) {
-      out.writeUTF(command);
-    }
-    out.write(bytes);
+  private IOException failed(IllegalArgumentException cause) {
+    snapshotFailure = Optional.of(cause.getMessage());
+    return new IOException(cause.getMessage(), cause);
   }
 
   @Override
-  public void restore(InputStream stream) throws IOException {
-    DataInputStream in = new DataInputStream(stream);
-    int format = in.readByte();
-    if (format != SNAPSHOT_FORMAT) {
-      throw new IOException("unknown snapshot format " + format + UPGRADE);
-    }
-    executedCommands.clear();
-    for (int left = in.readInt(); left > 0; left--) {
-      String command = in.readUTF();
-      if (!behavior.handles(command)) {
-        throw new IOException("the state results from the unknown command " + command + UPGRADE);
-      }
-      executedCommands.add(command);
-    }
-    state = readSnapshot(in.readAllBytes());
-  }
-
-  private S readSnapshot(byte[] bytes) throws IOException {
+  public void restore(InputStream in) throws IOException {
+    TypedSnapshot snapshot = TypedSnapshot.readFrom(new DataInputStream(in));
+    speculatedTo = 0;
+    ahead.clear();
+    cutShort = false;
+    check = new OutcomeCheck();
     try {
-      return readState(bytes);
-    } catch (IllegalArgumentException e) {
-      throw new IOException(e.getMessage(), e);
+      history = historyFrom(snapshot.state());
+    } catch (IllegalArgumentException | LinkageError e) {
+      throw new Diverged("this version cannot read the snapshot's state: " + e.getMessage(), e);
     }
-  }
-
-  @SuppressWarnings("unchecked") // the bytes were written from an S
-  private S readState(byte[] bytes) {
-    return (S) codec.read(bytes);
+    snapshot.difference(behavior, codec, state()).ifPresent(why -> diverge(why, null));
   }
 }

@@ -14,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -51,6 +53,7 @@ final class RunningNodes {
   private final Path folder;
   private final RealCluster cluster;
   private final NodeConfigs configs;
+  private final Map<String, List<Consumer<ActorSystem<?>>>> versions = new HashMap<>();
   private final Set<Cut> cuts = new HashSet<>();
 
   RunningNodes(
@@ -124,7 +127,11 @@ final class RunningNodes {
       cluster.start(name);
     }
     applyCuts(name);
-    systems.forEach(system -> system.accept(cluster.node(name).system()));
+    versions.getOrDefault(name, systems).forEach(it -> it.accept(cluster.node(name).system()));
+  }
+
+  void deploy(String name, Consumer<ActorSystem<?>> version) {
+    versions.put(name, List.of(version));
   }
 
   private void awaitMeeting() {

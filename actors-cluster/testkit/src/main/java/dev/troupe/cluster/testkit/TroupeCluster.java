@@ -151,6 +151,16 @@ public final class TroupeCluster
     nodes().restart(node);
   }
 
+  /**
+   * As {@link #restart(String)}, with another version of the application: from now on the node runs
+   * this in place of all that {@link #with} has named. For an orderly deployment, {@link #stop} the
+   * node first. {@link #configOfNode} is asked again, so it can give the new version's settings.
+   */
+  public void restart(String node, Consumer<ActorSystem<?>> version) {
+    nodes().deploy(node, version);
+    restart(node);
+  }
+
   /** Nothing gets from one node to the other; the other direction is not touched. */
   public void cutOneWay(String from, String to) {
     nodes().cut(from, to);

@@ -43,6 +43,11 @@ final class ComparingCodec implements Codec {
     return real.read(bytes);
   }
 
+  @Override
+  public String manifest(Object value) {
+    return real.manifest(value);
+  }
+
   void check(Object value) {
     var unused = write(value);
   }

@@ -1,46 +1,65 @@
 package dev.troupe.raft.typed;
 
 import dev.troupe.raft.SimRequest;
-import dev.troupe.raft.StateMachine;
+import dev.troupe.raft.SpeculativeMachine;
 import dev.troupe.raft.typed.RaftBehavior.Handler;
 import dev.troupe.raft.typed.RaftRequestException.Outcome;
 import dev.troupe.testkit.judge.Model;
 import dev.troupe.testkit.sim.Sim;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks a behavior's handlers in one simulated run, and uses them as the model for its replies.
  */
-@InternalApi
-public final class SimulatedBehavior<S> implements Model<S> {
+final class SimulatedBehavior<S> implements Model<S> {
+  private static final Logger LOG = LoggerFactory.getLogger(SimulatedBehavior.class);
+
+  /** With fewer tries, a command may have found no fitting state by chance. */
+  private static final int THROWS_THAT_FAIL = 10;
+
   private record Input(Object state, Object request) {}
 
   private final Sim sim;
+  private final BehaviorScenario<S> scenario;
   private final RaftBehavior<S> behavior;
   private final ComparingCodec codec;
   private final Requests requests;
   private final Map<Input, Step<S>> firstResults = new HashMap<>();
+  private final Set<Class<?>> succeeded = new HashSet<>();
+  private final Map<Class<?>, Integer> thrown = new HashMap<>();
+  private final Map<Class<?>, Throwable> lastThrown = new HashMap<>();
 
-  /** Uses the serializers of the first node, which must be up. */
-  public SimulatedBehavior(Sim sim, RaftBehavior<S> behavior) {
+  SimulatedBehavior(Sim sim, BehaviorScenario<S> scenario, ComparingCodec codec) {
     this.sim = sim;
-    this.behavior = behavior;
-    this.codec = new ComparingCodec(sim, new PekkoCodec(sim.nodes().iterator().next().system()));
+    this.scenario = scenario;
+    this.behavior = scenario.behavior;
+    this.codec = codec;
     this.requests = new Requests(behavior, codec);
   }
 
-  /** Makes the members' state machines. */
-  public Supplier<StateMachine> stateMachine() {
-    List<Handler<S>> handlers = behavior.handlers().stream().map(this::checked).toList();
-    return new RaftBehavior<>(behavior.name(), behavior.firstState(), handlers).stateMachine(codec);
+  ComparingCodec codec() {
+    return codec;
   }
 
-  /** Encodes a request as a node does. */
-  public SimRequest request(RaftRequest<?> request) {
+  SpeculativeMachine machine() {
+    List<Handler<S>> handlers = behavior.handlers().stream().map(this::checked).toList();
+    return new TypedMachine<>(
+        new RaftBehavior<>(behavior.name(), behavior.firstState(), handlers),
+        codec,
+        codec.writeChecked(behavior.firstState()));
+  }
+
+  /** Draws a request, and encodes it as a node does. */
+  SimRequest request(RandomGenerator random) {
+    RaftRequest<?> request = scenario.requests.apply(random);
     byte[] payload = requests.encode(request);
     return new SimRequest(
         Requests.kindOf(payload), behavior.name(), request, payload, this::output);
@@ -56,7 +75,8 @@ public final class SimulatedBehavior<S> implements Model<S> {
     try {
       RaftEffect<S, ?> effect = behavior.handlerOf(request).function().apply(state, request);
       return new Step<>(effect.state(), effect.reply());
-    } catch (Exception e) {
+    } catch (Exception | AssertionError | StackOverflowError e) {
+      lastThrown.put(behavior.handlerOf(request).type(), e);
       return new Step<>(state, Outcome.REJECTED);
     }
   }
@@ -96,13 +116,62 @@ public final class SimulatedBehavior<S> implements Model<S> {
           Input input = new Input(before, request);
           compare(input, result);
           compare(input, apply(before, request)); // only one member runs a query
+          checkInvariants(before, "before " + request);
+          checkInvariants(result.next(), "after " + request);
           if (threw) {
+            thrown.merge(handler.type(), 1, Integer::sum);
             // The JVM drops the messages of frequent exceptions, which must not count as a
             // difference.
             throw new IllegalStateException("rejected " + request);
           }
+          succeeded.add(handler.type());
           return RaftEffect.of(result.next(), result.output());
         });
+  }
+
+  private void checkInvariants(S state, String when) {
+    for (var invariant : scenario.invariants) {
+      failureOf(invariant, state)
+          .ifPresent(why -> sim.found(invariant.name(), "%s %s in %s".formatted(why, when, state)));
+    }
+  }
+
+  /** A check may also throw, as an assertion does. */
+  private static <T> Optional<String> failureOf(BehaviorScenario.Check<T> check, T value) {
+    try {
+      return check.holds().test(value) ? Optional.empty() : Optional.of("does not hold");
+    } catch (RuntimeException | AssertionError e) {
+      return Optional.of("throws " + e);
+    }
+  }
+
+  void judge(List<BehaviorScenario.Answered> history) {
+    for (Handler<S> handler : behavior.handlers()) {
+      if (!succeeded.contains(handler.type())
+          && !scenario.mayAlwaysThrow.contains(handler.type())) {
+        neverSucceeded(handler, thrown.getOrDefault(handler.type(), 0));
+      }
+    }
+    for (var check : scenario.histories) {
+      Optional<String> failure = failureOf(check, history);
+      if (failure.isPresent()) {
+        throw sim.failure(check.name(), failure.get() + " for " + history);
+      }
+    }
+  }
+
+  private void neverSucceeded(Handler<S> handler, int tries) {
+    String what =
+        tries == 0
+            ? handler.name() + " never ran"
+            : "%s never succeeded: its handler threw %s times, last %s"
+                .formatted(handler.name(), tries, lastThrown.get(handler.type()));
+    if (tries >= THROWS_THAT_FAIL) {
+      throw sim.failure("every kind of request succeeds", what);
+    }
+    if (handler.isCommand()) {
+      LOG.warn("seed {}: {}", sim.seed(), what);
+    }
   }
 
   private void compare(Input input, Step<S> result) {

@@ -2,7 +2,7 @@ package dev.troupe.raft.typed;
 
 import java.io.Serializable;
 
-/** A counter that throws instead of falling below zero, in two versions. */
+/** A counter that throws instead of falling below zero, in three versions. */
 final class Counter {
   static final String CONFIG =
       "pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }\n";
@@ -24,6 +24,11 @@ final class Counter {
 
   static final RaftBehavior<Long> NEW =
       OLD.onCommand(Times.class, (count, times) -> become(count * times.factor()));
+
+  static final RaftBehavior<Long> WITH_FEE =
+      RaftBehavior.of("counter", 0L)
+          .onCommand(Add.class, (count, add) -> become(count + add.amount() - 1))
+          .onQuery(Get.class, (count, get) -> count);
 
   private Counter() {}
 

@@ -13,16 +13,15 @@ import dev.troupe.raft.typed.Counter.Other;
 import dev.troupe.raft.typed.Counter.Times;
 import dev.troupe.raft.typed.RaftRequestException.Outcome;
 import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,6 +31,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +53,8 @@ class RaftRefTest {
   private final Map<String, String> members = new TreeMap<>();
   private final Map<String, RaftRef> refs = new TreeMap<>();
   private final List<RaftNotice.Stopped> stopped = new ArrayList<>();
+  private final List<RaftNotice.Diverged> diverged = new ArrayList<>();
+  private final List<RaftNotice.SnapshotTaken> snapshots = new ArrayList<>();
 
   @AfterEach
   void close() {
@@ -75,7 +77,7 @@ class RaftRefTest {
   }
 
   @Test
-  void badRequestsStayOutOfTheLogAndALostReplySaysSo() {
+  void badRequestsAndRepliesHaveNoEffect() {
     start(
         Counter.OLD.onCommand(
             Other.class,
@@ -85,9 +87,9 @@ class RaftRefTest {
     fails(new Other(new Object()), Outcome.REJECTED, "cannot serialize");
     fails(new Other(new Unreadable()), Outcome.REJECTED, "unreadable");
     fails(new Other(new byte[2 << 20]), Outcome.REJECTED, "max-command-bytes");
-    fails(new Other("x"), Outcome.REPLY_LOST, "cannot serialize");
+    fails(new Other("x"), Outcome.REJECTED, "the reply to Other cannot be sent");
     assertThat(ask("n1", new Other(null))).isNull();
-    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(2);
+    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(1);
   }
 
   @Test
@@ -106,44 +108,107 @@ class RaftRefTest {
   }
 
   @Test
-  void anOldMemberStopsAtANewCommandUntilItIsUpgraded() {
-    start(Counter.NEW, Counter.NEW, Counter.OLD);
-    assertThat(ask("n3", new Add(2))).isEqualTo(2);
+  void anOldMemberTakesASnapshotInPlaceOfANewCommand() {
+    start(Counter.NEW, Counter.NEW, Counter.NEW);
+    assertThat(ask("n1", new Add(2))).isEqualTo(2);
+    restart("n3", Counter.OLD);
     assertThat(ask("n1", new Times(5))).isEqualTo(10);
-    sim.runUntil(() -> !stopped.isEmpty(), LIMIT);
-    assertThat(stopped).map(RaftNotice.Stopped::member).containsExactly("n3");
-    assertThat(stopped.get(0).why()).contains("unknown command", "Times", "restart this member");
+    sim.runFor(Duration.ofSeconds(3));
+    assertThat(diverged).map(RaftNotice.Diverged::member).containsExactly("n3");
+    assertThat(diverged.get(0).why()).contains("unknown command", "Times");
 
-    versions.put("n3", Counter.NEW);
-    refs.remove("n3");
-    sim.node("n3").crash();
-    sim.node("n3").restart();
     sim.node("n1").crash();
-    sim.runUntil(() -> refs.containsKey("n3"), LIMIT);
+    restart("n2", Counter.OLD);
     assertThat(ask("n3", new Add(1))).isEqualTo(11);
+    assertThat(stopped).isEmpty();
   }
 
   @Test
-  void anOldMemberRefusesTheSnapshotOfANewCommandAndRejectsANewQuery() throws IOException {
-    start(Counter.OLD);
-    var behavior = Counter.NEW.onQuery(Other.class, (count, other) -> count);
-    Requests requests = new Requests(behavior, new PekkoCodec(sim.node("n1").system()));
-    StateMachine newer = machine(behavior);
-    StateMachine older = machine(Counter.OLD);
-    newer.apply(1, 0, requests.encode(new Add(7)));
-    assertThat(HexFormat.of().formatHex(snapshot(newer)))
-        .as("the stored form")
-        .isEqualTo("01" + "00000001" + "0003416464" + "00000012" + "00000000" + "0700000000000000");
-    older.restore(new ByteArrayInputStream(snapshot(newer)));
-    assertThat(requests.decode(older.query(requests.encode(Get.INSTANCE)))).isEqualTo(7L);
+  void anOldLeaderRejectsANewCommandAndANewQuery() {
+    start(Counter.OLD, Counter.OLD, Counter.OLD);
+    assertThat(ask("n1", new Add(2))).isEqualTo(2);
+    restart("n1", Counter.NEW.onQuery(Other.class, (count, other) -> count));
+    fails(new Times(5), Outcome.REJECTED, "upgrade all voters first");
+    fails(new Other(""), Outcome.REJECTED, "no handler");
+    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(2);
+    assertThat(diverged).isEmpty();
+  }
 
-    byte[] reply = older.apply(2, 0, requests.encode(new Other("")));
-    assertThatThrownBy(() -> requests.decode(reply))
-        .hasMessageContainingAll("REJECTED", "no handler");
+  @Test
+  void anEditedRuleRefusesAfterACrashAndFollowsItsOwnAdvice() {
+    start(Counter.OLD, Counter.OLD, Counter.OLD);
+    assertThat(ask("n1", new Add(7))).isEqualTo(7);
+    restartAll(Counter.WITH_FEE);
+    fails(Get.INSTANCE, Outcome.UNAVAILABLE, "the command Add at entry");
+    fails(new Add(1), Outcome.UNAVAILABLE, "start one voter with the last version");
 
-    newer.apply(3, 0, requests.encode(new Times(2)));
-    assertThatThrownBy(() -> older.restore(new ByteArrayInputStream(snapshot(newer))))
-        .hasMessageContaining("unknown command Times");
+    restart("n2", Counter.OLD);
+    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(7);
+    sim.await(refs.get("n1").snapshot(LIMIT), LIMIT);
+    restartAll(Counter.WITH_FEE);
+    assertThat(ask("n3", new Add(10))).isEqualTo(16);
+  }
+
+  @Test
+  void aSnapshotOnRequestLetsAnEditedRuleStart() {
+    start(Counter.OLD, Counter.OLD, Counter.OLD);
+    assertThat(ask("n1", new Add(7))).isEqualTo(7);
+    sim.await(refs.get("n2").snapshot(LIMIT), LIMIT);
+    restartAll(Counter.WITH_FEE);
+    assertThat(ask("n3", new Add(10))).isEqualTo(16);
+  }
+
+  @Test
+  void aSlowReplayIsCutShortByASnapshot() {
+    start(
+        Counter.OLD.onCommand(
+            Times.class,
+            (count, times) -> {
+              sim.node("n1").pauseMidway(0, Duration.ofMillis(300));
+              sim.node("n1").pausePoint("a slow handler");
+              return RaftEffect.of(count + 1, count);
+            }));
+    for (int i = 0; i < 8; i++) {
+      ask("n1", new Times(1));
+    }
+    sim.runFor(Duration.ofSeconds(1));
+    restart(
+        "n1",
+        Counter.OLD.onCommand(Times.class, (count, times) -> RaftEffect.of(count + 1, count)));
+    assertThat(snapshots).as("far below the log's limit").isNotEmpty();
+    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(8);
+  }
+
+  @Test
+  void theMajoritysVersionTakesTheLeadSoThatTheLastOldMemberMayCrash() {
+    start(Counter.OLD, Counter.OLD, Counter.OLD);
+    long count = ask("n1", new Add(7));
+    for (String node : List.of("n1", "n2")) {
+      restart(node, Counter.WITH_FEE);
+      for (int i = 0; i < 20; i++) {
+        long next = ask("n3", new Add(10));
+        assertThat(next - count).isBetween(9L, 10L);
+        count = next;
+        sim.runFor(Duration.ofMillis(200));
+      }
+    }
+    sim.node("n3").crash();
+    assertThat(ask("n1", new Add(10))).isEqualTo(count + 9);
+  }
+
+  @Test
+  void anInputThatOverflowsTheStackIsRejectedAlone() {
+    var behavior =
+        Counter.OLD.onCommand(
+            Other.class,
+            (count, text) ->
+                RaftEffect.of(count + 1, text.value().toString().matches("(\\w|\\s)*")));
+    start(behavior, behavior, behavior);
+    fails(new Other("word ".repeat(20_000)), Outcome.REJECTED, "StackOverflowError");
+    assertThat(ask("n2", new Other("a word"))).isEqualTo(true);
+    restartAll(behavior);
+    assertThat(ask("n3", Get.INSTANCE)).isEqualTo(1);
+    assertThat(diverged).isEmpty();
   }
 
   @Test
@@ -182,16 +247,35 @@ class RaftRefTest {
     sim.runUntil(() -> refs.size() == behaviors.length, LIMIT);
   }
 
+  private void restart(String node, RaftBehavior<?> version) {
+    versions.put(node, version);
+    refs.remove(node);
+    sim.node(node).crash();
+    sim.runFor(Duration.ofSeconds(2));
+    sim.node(node).restart();
+    sim.runUntil(() -> refs.containsKey(node), LIMIT);
+  }
+
+  private void restartAll(RaftBehavior<?> version) {
+    sim.nodes().forEach(SimNode::crash);
+    members.keySet().forEach(node -> restart(node, version));
+  }
+
+  private static <T> void subscribe(ActorContext<?> context, Class<T> type, List<T> notices) {
+    context
+        .getSystem()
+        .eventStream()
+        .tell(new EventStream.Subscribe<>(type, context.spawnAnonymous(collector(notices))));
+  }
+
   private Behavior<?> root(SimNodeContext node) {
     return Behaviors.setup(
         context -> {
           ActorSystem<?> system = context.getSystem();
           RaftBehavior<?> behavior = versions.get(node.nodeName());
-          system
-              .eventStream()
-              .tell(
-                  new EventStream.Subscribe<>(
-                      RaftNotice.Stopped.class, context.spawnAnonymous(collector(stopped))));
+          subscribe(context, RaftNotice.Stopped.class, stopped);
+          subscribe(context, RaftNotice.Diverged.class, diverged);
+          subscribe(context, RaftNotice.SnapshotTaken.class, snapshots);
           var spec =
               new GroupSpec(
                   behavior.group(), node.nodeName(), members, behavior.stateMachine(system));

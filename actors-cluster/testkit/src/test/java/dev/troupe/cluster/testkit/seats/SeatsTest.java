@@ -1,5 +1,6 @@
 package dev.troupe.cluster.testkit.seats;
 
+import static java.util.Collections.frequency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,12 +10,14 @@ import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.StateMachineSimulation;
+import dev.troupe.raft.typed.BehaviorScenario;
 import dev.troupe.raft.typed.RaftBehavior;
 import dev.troupe.raft.typed.RaftRef;
 import dev.troupe.raft.typed.RaftRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
@@ -25,6 +28,13 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs the README's seat booking in the simulator and on real members. */
 class SeatsTest {
+  private static final RaftBehavior<Seats> EDITED =
+      RaftBehavior.of("seats", new Seats(Map.of()))
+          .onCommand(
+              Seats.Book.class,
+              (seats, it) -> seats.book(new Seats.Book(it.seat(), it.guest() + ", adult")))
+          .onQuery(Seats.GuestOf.class, (seats, it) -> seats.guests().getOrDefault(it.seat(), ""));
+
   private final Duration timeout = Duration.ofSeconds(90);
 
   static RaftRequest<?> request(RandomGenerator random) {
@@ -78,6 +88,33 @@ class SeatsTest {
       join(ClusterNode.get(system).voters().remove(leader, timeout));
       assertThat(status(cluster, survivor).configuration().voters()).doesNotContainKey(leader);
       assertThat(join(seats.ask(new Seats.GuestOf("12A"), timeout))).isEqualTo("ada");
+    }
+  }
+
+  @Test
+  void takesAnEditedRuleInTheSimulator() throws Exception {
+    var scenario =
+        BehaviorScenario.of(Seats.BEHAVIOR, SeatsTest::request)
+            .invariant("at most 50 guests", seats -> seats.guests().size() <= 50)
+            .replies("a seat is sold once", Seats.Book.class, all -> frequency(all, true) <= 50)
+            .upgradeTo(BehaviorScenario.of(EDITED, SeatsTest::request));
+    var simulation = StateMachineSimulation.of(scenario);
+    assertThat(simulation.withConfig(SeatsKryo.CONFIG).check(1).answered()).isGreaterThan(50);
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(120)
+  void anOrderlyStopLeavesNothingForTheEditedRuleToRunAgain() {
+    try (TroupeCluster cluster =
+        TroupeCluster.ofVoters(1).config(SeatsKryo.CONFIG).with(SeatsTest::seats).start()) {
+      join(cluster.on("n1", SeatsTest::seats).ask(new Seats.Book("12A", "ada"), timeout));
+      cluster.stop("n1");
+      cluster.restart("n1", system -> ClusterRaft.get(system).init(EDITED));
+      RaftRef edited = ClusterRaft.get(cluster.system("n1")).init(EDITED);
+      assertThat(join(edited.ask(new Seats.GuestOf("12A"), timeout))).isEqualTo("ada");
+      join(edited.ask(new Seats.Book("12B", "bob"), timeout));
+      assertThat(join(edited.ask(new Seats.GuestOf("12B"), timeout))).isEqualTo("bob, adult");
     }
   }
 

@@ -1,0 +1,67 @@
+package dev.troupe.raft;
+
+import dev.troupe.raft.typed.BehaviorScenario;
+import dev.troupe.raft.typed.SimulatedScenario;
+import dev.troupe.testkit.judge.Model;
+import dev.troupe.testkit.sim.Sim;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Puts a {@link BehaviorScenario} into a {@link WorkloadRun}. */
+final class ScenarioSubject implements WorkloadRun.Subject {
+  private final Sim sim;
+  private final SimulatedScenario scenario;
+  private final Optional<RollingUpgrade> upgrade;
+  private final List<WatchedSpeculation.Run> runs = new ArrayList<>();
+
+  ScenarioSubject(WorkloadRun run, BehaviorScenario<?> tested) {
+    this.sim = run.world.sim;
+    this.scenario = new SimulatedScenario(sim, tested);
+    this.upgrade =
+        scenario.upgrades()
+            ? Optional.of(new RollingUpgrade(sim, run.divergences()))
+            : Optional.empty();
+  }
+
+  @Override
+  public StateMachine machine(String node, WatchedMachine.Watcher watcher) {
+    return new WatchedSpeculation(sim, scenario, versionOf(node), runs, watcher);
+  }
+
+  @Override
+  public SimWorkload workload(String client, String node) {
+    return random -> scenario.request(versionOf(node), random);
+  }
+
+  private int versionOf(String node) {
+    return upgrade.map(it -> it.versionOf(node)).orElse(0);
+  }
+
+  /** Two versions are no single model; {@link WatchedSpeculation} checks their states. */
+  @Override
+  public Optional<Model<?>> model() {
+    return scenario.upgrades() ? Optional.empty() : Optional.of(scenario.model());
+  }
+
+  @Override
+  public boolean speculates() {
+    return true;
+  }
+
+  @Override
+  public Optional<RollingUpgrade> upgrade() {
+    return upgrade;
+  }
+
+  @Override
+  public void judge(List<Map.Entry<Object, Object>> outputs) {
+    scenario.judge(outputs);
+  }
+
+  @Override
+  public void close() {
+    scenario.close();
+  }
+}

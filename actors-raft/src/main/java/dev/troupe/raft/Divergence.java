@@ -1,0 +1,101 @@
+package dev.troupe.raft;
+
+import java.util.Optional;
+
+/**
+ * Tracks that a member's {@link SpeculativeMachine} cannot come to the acknowledged state. The
+ * member still votes and keeps the log, but serves nobody until a snapshot replaces its state.
+ */
+final class Divergence {
+
+  /**
+   * Told to the member by its applier.
+   *
+   * @param restoredIndex of the last snapshot that the applier was given
+   * @param index the entry that it cannot apply; that very snapshot if it cannot restore it
+   */
+  record Found(long restoredIndex, long index, SpeculativeMachine.Diverged cause)
+      implements Role.Task {
+    @Override
+    public void at(Role role) {
+      role.me.onDiverged(this, role.leader());
+    }
+
+    boolean inSnapshot() {
+      return index == restoredIndex;
+    }
+  }
+
+  /** Told to the member when its applier has refused this client's queries. */
+  record Refused(String client) implements Role.Task {
+    @Override
+    public void at(Role role) {
+      role.me.divergence().explainTo(client);
+    }
+  }
+
+  private static final String REMEDY =
+      ". It takes the state from a voter that has it. If none has, start one voter with the last"
+          + " version of the application, and stop it in order once the group serves. To accept"
+          + " what this version computes instead, start one voter with"
+          + " troupe.raft.accept-changes-until.%s = %s";
+
+  private final Member me;
+  private Optional<Found> found = Optional.empty();
+  private long since;
+  private long nextReport;
+
+  Divergence(Member me) {
+    this.me = me;
+  }
+
+  void onFound(Found first, Optional<String> leader) {
+    found = Optional.of(first);
+    since = me.now();
+    nextReport = since;
+    me.context().getLog().warn(why(), first.cause().getCause());
+    me.setup().observer().diverged(me.self(), why());
+    leader.filter(other -> !other.equals(me.self())).ifPresent(this::report);
+  }
+
+  boolean exists() {
+    return found.isPresent();
+  }
+
+  boolean hasLasted(long nanos) {
+    return exists() && me.now() - since >= nanos;
+  }
+
+  void end() {
+    found = Optional.empty();
+  }
+
+  /** A snapshot up to this index is of no use to the member. */
+  long reachableIndex() {
+    return found.map(at -> at.inSnapshot() ? at.index() : at.index() - 1).orElse(me.commitIndex());
+  }
+
+  /** Asks the leader for a snapshot, at most once in a heartbeat's interval. */
+  void report(String leader) {
+    if (exists() && me.now() - nextReport >= 0) {
+      nextReport = me.now() + me.settings().heartbeatInterval().toNanos() / 2;
+      me.send(
+          leader,
+          new RaftMessage.SnapshotNeeded(
+              me.self(), me.state().term(), reachableIndex() + 1, found.get().inSnapshot()));
+    }
+  }
+
+  void explainTo(String client) {
+    if (exists()) {
+      me.sendToClient(client, new ClientMessage.NotServing(me.self(), why()));
+    }
+  }
+
+  private String why() {
+    String group = me.setup().group();
+    return "member %s of group %s does not serve: %s"
+            .formatted(me.self(), group, found.orElseThrow().cause().getMessage())
+        + REMEDY.formatted(group, me.log().lastIndex());
+  }
+}

@@ -1,0 +1,73 @@
+package dev.troupe.raft;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Takes the snapshot at a member's orderly stop, so that the next version of its {@link
+ * SpeculativeMachine} has no command to run again.
+ */
+final class FinalSnapshot {
+
+  /** Asks for it. The member repeats this to itself until the snapshot is on disk or has failed. */
+  record Take(Runnable onDone) implements Role.Task {
+    @Override
+    public void at(Role role) {
+      role.me.finalSnapshot().step(this, role);
+    }
+  }
+
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
+
+  private final Member me;
+  private boolean asked;
+  private boolean requested;
+
+  FinalSnapshot(Member me) {
+    this.me = me;
+  }
+
+  /** In the last phase that has actors, because the application may ask until then. */
+  static void atShutdown(
+      ActorSystem<?> system, Supplier<Stream<ActorRef<RaftNode.Command>>> members) {
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
+            "troupe-raft-snapshots",
+            () ->
+                CompletableFuture.allOf(
+                        members.get().map(FinalSnapshot::ask).toArray(CompletableFuture<?>[]::new))
+                    .thenApply(all -> Done.done()));
+  }
+
+  private static CompletableFuture<Done> ask(ActorRef<RaftNode.Command> member) {
+    CompletableFuture<Done> done = new CompletableFuture<>();
+    member.tell(new Take(() -> done.complete(Done.done())));
+    return done;
+  }
+
+  /** A member that is about to stop takes no more commands. */
+  boolean isAsked() {
+    return asked;
+  }
+
+  private void step(Take take, Role role) {
+    asked = true;
+    if (!requested && !role.handsOverForStop()) {
+      requested = true;
+      me.compaction().request(me.commitIndex(), Compaction.Transfer.NONE);
+    }
+    if (requested && (me.divergence().exists() || !me.compaction().isRequested())) {
+      me.whenDurable(take.onDone());
+      return;
+    }
+    me.compaction().startIfDue(requested ? Compaction.Transfer.NONE : role.transfer());
+    me.timers().startSingleTimer(take, take, LOOK_AGAIN);
+  }
+}

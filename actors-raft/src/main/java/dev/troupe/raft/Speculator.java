@@ -1,0 +1,243 @@
+package dev.troupe.raft;
+
+import dev.troupe.raft.RaftApplier.Command;
+import dev.troupe.raft.RaftApplier.Query;
+import dev.troupe.raft.RaftApplier.Speculate;
+import dev.troupe.raft.RaftApplier.TakeSnapshot;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/**
+ * The part of {@link RaftApplier} for a {@link SpeculativeMachine}. It runs a leader's batches
+ * ahead of the log, and keeps queries and snapshots away from a state that nobody may see.
+ */
+final class Speculator {
+
+  /** Told to the member once, at the applier's start. */
+  enum Started implements Role.Task {
+    INSTANCE;
+
+    @Override
+    public void at(Role role) {
+      role.me.onSpeculates();
+    }
+  }
+
+  /**
+   * Answers a {@link Speculate}.
+   *
+   * @param taken how many of the offered entries were run
+   * @param entries to be appended in their place
+   * @param unchecked the log still lacks the fingerprint of the state after them
+   */
+  record Speculated(long term, long firstIndex, int taken, List<Entry> entries, boolean unchecked)
+      implements Role.Task {
+    @Override
+    public void at(Role role) {
+      role.onSpeculated(this);
+    }
+  }
+
+  /** Asks the member for a snapshot of the entries up to this index or a later one. */
+  record SnapshotWanted(long index) implements Role.Task {
+    @Override
+    public void at(Role role) {
+      role.me.compaction().request(index, role.transfer());
+    }
+  }
+
+  /** Slow commands go out in several batches, so that the followers work meanwhile. */
+  private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** Snapshots for a short replay take no more than a fifth of the machine's time. */
+  private static final int WORK_PER_CAPTURE = 4;
+
+  private final RaftSetup setup;
+  private final Parent member;
+  private final SpeculativeMachine machine;
+  private final SessionTable sessions;
+  private final RaftSettings.Replay replay;
+
+  /** Bounded, as the member bounds its queries and asks for one batch and snapshot at a time. */
+  private final Queue<Command> waiting = new ArrayDeque<>();
+
+  private SessionTable sessionsAhead;
+  private boolean diverged;
+  private long restoredIndex;
+  private long workBegan;
+  private long workNanos; // since the last snapshot
+  private long captureNanos;
+
+  Speculator(
+      ActorContext<?> context,
+      RaftSetup setup,
+      Parent member,
+      SpeculativeMachine machine,
+      SessionTable sessions) {
+    this.setup = setup;
+    this.member = member;
+    this.machine = machine;
+    this.sessions = sessions;
+    this.replay = RaftSettings.Replay.of(context.getSystem().settings().config(), setup.group());
+    member.tell(Started.INSTANCE);
+  }
+
+  /** False if the message has to wait for a settled state, or was refused. */
+  boolean admits(Command message) {
+    if (diverged) {
+      refuse(message);
+      return false;
+    }
+    // A batch waits behind a query, which the batches would otherwise keep waiting for ever.
+    boolean waits =
+        message instanceof Speculate batch
+            ? !batch.fresh() && !waiting.isEmpty()
+            : !machine.isSettled();
+    if (waits) {
+      waiting.add(message);
+    }
+    return !waits;
+  }
+
+  /** Hands back the waiting messages, once the state is settled. */
+  private void release(Consumer<Command> handler) {
+    if (machine.isSettled() && !waiting.isEmpty()) {
+      List<Command> due = List.copyOf(waiting);
+      waiting.clear();
+      due.stream().filter(message -> !(message instanceof Speculate)).forEach(handler);
+      due.stream().filter(Speculate.class::isInstance).forEach(handler);
+    }
+  }
+
+  private void refuse(Command message) {
+    if (message instanceof Query query) {
+      ClientMessage.Read read = query.read();
+      RaftNetwork network = setup.network();
+      network.toClient(
+          read.client(),
+          new ClientMessage.ReadRefused(
+              read.incarnation(), read.batch(), ClientMessage.Refusal.BUSY, Optional.empty(), 0));
+      member.tell(new Divergence.Refused(read.client()));
+      member.tell(new RaftApplier.Answered(read.queries().size()));
+    } else if (message instanceof TakeSnapshot) {
+      member.tell(new RaftApplier.SnapshotTaken(SnapshotMeta.NONE, Optional.empty()));
+    }
+  }
+
+  /** Runs the entries through a copy of the sessions, so that repeats are known as such (§8). */
+  void speculate(Speculate batch) {
+    long start = now();
+    if (batch.fresh()) {
+      sessionsAhead = sessions.copy();
+    }
+    machine.acceptChanges(false);
+    List<Entry> entries = new ArrayList<>();
+    for (Entry entry : batch.entries()) {
+      entries.add(speculate(batch.firstIndex() + 1 + entries.size(), entry));
+      if (now() - start > BATCH_NANOS) {
+        break;
+      }
+    }
+    int taken = entries.size();
+    byte[] outcomes = machine.outcomes(batch.firstIndex());
+    if (taken > 0 || !machine.isUnchecked()) {
+      entries.add(0, Entry.outcomes(batch.term(), batch.timeMillis(), outcomes));
+    }
+    workNanos += now() - start;
+    member.tell(
+        new Speculated(batch.term(), batch.firstIndex(), taken, entries, machine.isUnchecked()));
+  }
+
+  private Entry speculate(long index, Entry entry) {
+    sessionsAhead.advanceTime(entry.timeMillis());
+    if (entry.kind() == Entry.Kind.OPEN_SESSION) {
+      sessionsAhead.open(index, entry.timeMillis(), entry.command());
+    }
+    if (entry.kind() != Entry.Kind.COMMAND) {
+      return entry;
+    }
+    if (entry.session() == Call.NO_SESSION) {
+      return entry.withCommand(machine.speculate(index, entry.command()).command());
+    }
+    byte[][] command = {entry.command()};
+    sessionsAhead.execute(
+        entry,
+        () -> {
+          SpeculativeMachine.Execution execution = machine.speculate(index, entry.command());
+          command[0] = execution.command();
+          return execution.reply();
+        });
+    return entry.withCommand(command[0]);
+  }
+
+  void abandon(Consumer<Command> handler) {
+    waiting.removeIf(Speculate.class::isInstance);
+    if (!diverged) {
+      machine.abandon();
+      release(handler);
+    }
+  }
+
+  /** To be called before each committed entry is applied. */
+  void before(long index, Entry entry) {
+    machine.acceptChanges(index <= replay.acceptsChangesUntil());
+    if (entry.hasOutcomes()) {
+      machine.expect(index, entry.command());
+    }
+  }
+
+  void beginWork() {
+    workBegan = now();
+  }
+
+  void onApplied(long index, Consumer<Command> handler) {
+    workNanos += index == restoredIndex ? 0 : now() - workBegan;
+    long bearable = Math.max(replay.time().toNanos(), WORK_PER_CAPTURE * captureNanos);
+    if (machine.takeSnapshotWish() || workNanos > bearable) {
+      workNanos = 0;
+      member.tell(new SnapshotWanted(index));
+    }
+    release(handler);
+  }
+
+  StateMachine.Capture capture() {
+    long start = now();
+    StateMachine.Capture state = machine.capture();
+    captureNanos = now() - start;
+    workNanos = 0;
+    return state;
+  }
+
+  void onSnapshotDurable(long index) {
+    machine.onSnapshot(index);
+  }
+
+  void beforeRestore(SnapshotMeta snapshot) {
+    diverged = false;
+    restoredIndex = snapshot.index();
+    workNanos = 0;
+    machine.acceptChanges(snapshot.index() <= replay.acceptsChangesUntil());
+  }
+
+  boolean hasDiverged() {
+    return diverged;
+  }
+
+  /** Nothing is applied or answered from now on, until a snapshot replaces the state. */
+  void diverge(long index, SpeculativeMachine.Diverged cause) {
+    diverged = true;
+    member.tell(new Divergence.Found(restoredIndex, index, cause));
+    waiting.forEach(this::refuse);
+    waiting.clear();
+  }
+
+  private long now() {
+    return setup.clock().monotonicNanos();
+  }
+}

@@ -1,0 +1,161 @@
+package dev.troupe.raft.typed;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import scala.jdk.javaapi.CollectionConverters;
+
+/**
+ * Hashes a value by its contents, alike in every JVM. Serialized bytes and {@code hashCode} would
+ * not do: sets have no fixed order, and enums hash by identity. Logs and snapshots keep these
+ * hashes, so a change here is a change of their format.
+ *
+ * <p>Harmless edits leave the hash as it is. Fields count by their place, an appended field counts
+ * only once it is not null, zero or empty, and a class's name counts only where the declared type
+ * leaves a choice.
+ */
+final class Fingerprint {
+  /** A cycle ends here too. */
+  private static final int DEEPEST = 200;
+
+  private static final class TooDeep extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private final boolean ordered;
+  private final Optional<SortedMap<String, Long>> byField;
+  private String field = "the state";
+  private int depth;
+  private long values;
+
+  private Fingerprint(boolean ordered, Optional<SortedMap<String, Long>> byField) {
+    this.ordered = ordered;
+    this.byField = byField;
+  }
+
+  static Fingerprint ofState() {
+    return new Fingerprint(true, Optional.empty());
+  }
+
+  /** Ignores the order of lists, which a reply often takes from a set. */
+  static int ofMessage(Object message, Type declared) {
+    return Long.hashCode(new Fingerprint(false, Optional.empty()).of(message, declared).orElse(0));
+  }
+
+  /** Sums the plain values below each field, to find what a serializer has dropped. */
+  static SortedMap<String, Long> byField(Object state) {
+    SortedMap<String, Long> sums = new TreeMap<>();
+    boolean whole = new Fingerprint(true, Optional.of(sums)).of(state, Object.class).isPresent();
+    sums.values().removeIf(sum -> sum == 0 || !whole);
+    return sums;
+  }
+
+  /** Empty if the value has a cycle, or is nested too deeply. */
+  OptionalLong of(Object value, Type declared) {
+    try {
+      return OptionalLong.of(hash(value, declared));
+    } catch (TooDeep e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  /** How many values it has read. */
+  long values() {
+    return values;
+  }
+
+  private long hash(Object value, Type declared) {
+    values++;
+    if (value == null) {
+      return 0;
+    }
+    Shape shape = Shape.of(value.getClass());
+    if (shape.isPlain()) {
+      long hash = mix(shape.plain(value));
+      byField.ifPresent(sums -> sums.merge(field, hash, Long::sum));
+      return hash;
+    }
+    if (++depth > DEEPEST) {
+      throw new TooDeep();
+    }
+    long hash = shape.isContainer() ? container(value, declared) : object(value, declared, shape);
+    depth--;
+    return hash;
+  }
+
+  private long container(Object value, Type declared) {
+    Type element = argument(declared, true);
+    if (value instanceof Map<?, ?> map) {
+      Type key = argument(declared, false);
+      long sum = 0;
+      for (Map.Entry<?, ?> entry : map.entrySet()) {
+        sum += mix(mix(hash(entry.getKey(), key) + 1) + hash(entry.getValue(), element));
+      }
+      return sum;
+    } else if (value instanceof Iterable<?> all) {
+      // A serializer may make a list of a set that is declared as a collection.
+      boolean list = all instanceof List<?> || all instanceof Deque<?>;
+      return elements(all.iterator(), element, list && raw(declared) != Collection.class);
+    } else if (value instanceof Optional<?> optional) {
+      return elements(optional.stream().iterator(), element, true);
+    } else if (value instanceof scala.collection.IterableOnce<?> all) {
+      boolean list = all instanceof scala.collection.Seq<?>;
+      return elements(CollectionConverters.asJava(all.iterator()), element, list);
+    }
+    Iterator<Object> array =
+        IntStream.range(0, Array.getLength(value)).mapToObj(at -> Array.get(value, at)).iterator();
+    return elements(array, value.getClass().getComponentType(), true);
+  }
+
+  private long elements(Iterator<?> all, Type declared, boolean list) {
+    long sum = 0;
+    while (all.hasNext()) {
+      sum = (list && ordered ? mix(sum) : sum) + mix(hash(all.next(), declared) + 1);
+    }
+    return sum;
+  }
+
+  private long object(Object value, Type declared, Shape shape) {
+    String outer = field;
+    long sum = raw(declared) == value.getClass() ? 1 : mix(shape.nameHash());
+    long place = 0;
+    for (Shape.Part part : shape.parts(value)) {
+      field = part.name();
+      long hash = hash(part.read().apply(value), part.type());
+      place++;
+      sum += hash == 0 ? 0 : mix(hash + mix(place));
+    }
+    field = outer;
+    return sum;
+  }
+
+  private static Type argument(Type declared, boolean last) {
+    if (declared instanceof ParameterizedType generic) {
+      Type[] arguments = generic.getActualTypeArguments();
+      return arguments.length == 0 ? Object.class : arguments[last ? arguments.length - 1 : 0];
+    }
+    return Object.class;
+  }
+
+  static Class<?> raw(Type declared) {
+    Type type = declared instanceof ParameterizedType generic ? generic.getRawType() : declared;
+    return type instanceof Class<?> plain ? plain : Object.class;
+  }
+
+  /** Spreads each bit over all others, and leaves 0 as it is. */
+  private static long mix(long value) {
+    long spread = (value ^ (value >>> 32)) * 0x9E3779B97F4A7C15L;
+    spread = (spread ^ (spread >>> 29)) * 0xBF58476D1CE4E5B9L;
+    return spread ^ (spread >>> 32);
+  }
+}
