@@ -1,6 +1,8 @@
 package dev.troupe.raft;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,7 +27,12 @@ final class FinalSnapshot {
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
 
+  /** Heartbeats for which a follower stays, so that its leader can commit what is under way. */
+  private static final int NOTICE = 3;
+
   private final Member me;
+  private OptionalLong noticeEnds = OptionalLong.empty();
+  private long nextReminder;
   private boolean asked;
   private boolean requested;
 
@@ -55,6 +62,27 @@ final class FinalSnapshot {
   /** A member that is about to stop takes no more commands. */
   boolean isAsked() {
     return asked;
+  }
+
+  /** Tells the leader of the stop; false once that is long enough ago. */
+  boolean givesNotice(Optional<String> leader) {
+    if (noticeEnds.isEmpty()) {
+      noticeEnds = OptionalLong.of(me.now() + NOTICE * heartbeat());
+      nextReminder = me.now();
+    }
+    leader.ifPresent(this::remind);
+    return me.now() - noticeEnds.getAsLong() < 0;
+  }
+
+  void remind(String leader) {
+    if (noticeEnds.isPresent() && me.now() - nextReminder >= 0) {
+      nextReminder = me.now() + heartbeat();
+      me.send(leader, new RaftMessage.Leaving(me.self(), me.state().term()));
+    }
+  }
+
+  private long heartbeat() {
+    return me.settings().heartbeatInterval().toNanos();
   }
 
   private void step(Take take, Role role) {

@@ -105,6 +105,7 @@ abstract sealed class Following extends Role permits Follower, Learner {
     me.hearLeader();
     onLeaderHeard();
     me.divergence().report(message.from());
+    me.finalSnapshot().remind(message.from());
     ReplicationRules.Verdict verdict = ReplicationRules.onAppendEntries(me.state(), message);
     if (verdict instanceof ReplicationRules.Accepted accepted) {
       accept(message, accepted);

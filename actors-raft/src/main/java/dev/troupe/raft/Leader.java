@@ -37,6 +37,7 @@ final class Leader extends Role {
   private final Batch batch = new Batch();
   private final Speculation speculation;
   private final DivergedFollowers diverged;
+  private final LeavingFollowers leaving;
 
   /** What this leader has appended of batches and not yet seen applied. */
   private final Backlog unapplied = new Backlog();
@@ -59,6 +60,7 @@ final class Leader extends Role {
     this.speculation = new Speculation(me, batch, proposals, this::appendTaken);
     this.diverged =
         new DivergedFollowers(me, replicator, transfer, this::isDrained, this::tickIfIdle);
+    this.leaving = new LeavingFollowers(me, replicator);
     this.heartbeat = new HeartbeatTimer(me);
     this.deadlines = new DeadlineTimer(me);
     me.timers().cancel(Timeout.ELECTION);
@@ -150,7 +152,7 @@ final class Leader extends Role {
         unappliedBytes() > me.settings().maxUncommittedBytes()
             || me.isBehind()
             || me.setup().share().isSpent();
-    if (busy || transfer.isUnderWay() || diverged.holds()) {
+    if (busy || transfer.isUnderWay() || diverged.holds() || leaving.takeTheMajority()) {
       streams.refuse(frame);
       me.divergence().explainTo(frame.client());
       refuse(frame, busy ? Refusal.BUSY : Refusal.NOT_LEADER);
@@ -311,6 +313,11 @@ final class Leader extends Role {
   @Override
   protected void onSnapshotNeeded(RaftMessage.SnapshotNeeded ask) {
     diverged.onNeeded(ask);
+  }
+
+  @Override
+  protected void onLeaving(RaftMessage.Leaving notice) {
+    leaving.onLeaving(notice.from());
   }
 
   @Override

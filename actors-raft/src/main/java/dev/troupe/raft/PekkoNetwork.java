@@ -249,7 +249,8 @@ final class PekkoNetwork implements RaftNetwork {
     // A leader of an older version cannot read these requests, and would close the lane.
     boolean sent =
         !(message instanceof RaftMessage.TimeRequest
-                || message instanceof RaftMessage.SnapshotNeeded)
+                || message instanceof RaftMessage.SnapshotNeeded
+                || message instanceof RaftMessage.Leaving)
             && (byLane(node, memberName(), message) || inEnvelope(node, message));
     if (!sent) {
       tell(members.get(node), message);

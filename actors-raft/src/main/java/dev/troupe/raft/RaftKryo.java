@@ -72,5 +72,6 @@ public final class RaftKryo implements KryoModule {
     table.add(160, RaftMessage.TimeReply.class);
     table.add(170, RaftMessage.SnapshotNeeded.class);
     table.add(171, ClientMessage.NotServing.class);
+    table.add(172, RaftMessage.Leaving.class);
   }
 }

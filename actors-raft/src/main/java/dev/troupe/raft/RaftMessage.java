@@ -83,6 +83,9 @@ sealed interface RaftMessage extends RaftNode.Command, KryoMessage {
   record SnapshotNeeded(String from, long term, long index, boolean unreadable)
       implements RaftMessage {}
 
+  /** A follower is about to stop ({@link FinalSnapshot}). */
+  record Leaving(String from, long term) implements RaftMessage {}
+
   /** The leader hands over: the receiver has all of its log and stands at once (thesis 3.10). */
   record TimeoutNow(String from, long term) implements RaftMessage {}
 

@@ -41,7 +41,7 @@ public record RaftSettings(
     static Replay of(Config config, String group) {
       String until = PATH + "accept-changes-until.\"" + group + '"';
       return new Replay(
-          config.getDuration(PATH + "snapshot.replay-time"),
+          duration(config, "snapshot.replay-time"),
           config.hasPath(until) ? config.getLong(until) : 0);
     }
   }
@@ -176,6 +176,7 @@ public record RaftSettings(
     if (settings.storage.maxBackoff.compareTo(settings.storage.minBackoff) < 0) {
       throw bad(config, "storage.max-backoff", "must be at least storage.min-backoff");
     }
+    var unused = duration(config, "snapshot.replay-time"); // each applier reads it in Replay
     return settings;
   }
 

@@ -131,6 +131,8 @@ abstract class Role extends AbstractBehavior<Command> {
       return inTerm(m, () -> onSnapshotReply(m, storage));
     } else if (message instanceof RaftMessage.SnapshotNeeded m) {
       return inTerm(m, () -> onSnapshotNeeded(m));
+    } else if (message instanceof RaftMessage.Leaving m) {
+      return inTerm(m, () -> onLeaving(m));
     } else if (message instanceof RaftMessage.TimeoutNow m) {
       return onTimeoutNow(m);
     } else if (message instanceof RaftMessage.TimeRequest m) {
@@ -269,11 +271,13 @@ abstract class Role extends AbstractBehavior<Command> {
 
   protected void onSnapshotNeeded(RaftMessage.SnapshotNeeded ask) {}
 
+  protected void onLeaving(RaftMessage.Leaving notice) {}
+
   protected void onSpeculated(Speculator.Speculated result) {}
 
   /** Whether it has something to hand over before it may stop. */
   protected boolean handsOverForStop() {
-    return false;
+    return me.finalSnapshot().givesNotice(leader());
   }
 
   protected void onReadIndex(RaftMessage.ReadIndex ask) {}

@@ -6,12 +6,14 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +56,13 @@ final class Shape {
     container =
         type.isArray()
             || Stream.of(
-                    Map.class, Optional.class, scala.collection.Iterable.class, scala.Option.class)
+                    Collection.class,
+                    Map.class,
+                    Optional.class,
+                    scala.collection.Iterable.class,
+                    scala.Option.class)
                 .anyMatch(kind -> kind.isAssignableFrom(type))
-            || (Iterable.class.isAssignableFrom(type) && !type.isRecord() && !isPath(type));
+            || (Iterable.class.isAssignableFrom(type) && type.getName().startsWith("io.vavr."));
     plain = plainOf(type);
     product = Product.class.isAssignableFrom(type);
     nameHash = type.getSimpleName().hashCode();
@@ -100,7 +106,7 @@ final class Shape {
   }
 
   private static ToLongFunction<Object> plainOf(Class<?> type) {
-    if (CharSequence.class.isAssignableFrom(type) || isPath(type)) {
+    if (CharSequence.class.isAssignableFrom(type) || Path.class.isAssignableFrom(type)) {
       return value -> text(value.toString());
     } else if (Number.class.isAssignableFrom(type)) {
       return value -> number((Number) value);
@@ -144,10 +150,6 @@ final class Shape {
       }
     }
     return null;
-  }
-
-  private static boolean isPath(Class<?> type) {
-    return java.nio.file.Path.class.isAssignableFrom(type);
   }
 
   private static long text(String text) {

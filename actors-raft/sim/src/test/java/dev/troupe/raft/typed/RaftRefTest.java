@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.OrderlyStops;
 import dev.troupe.raft.RaftNotice;
 import dev.troupe.raft.SimulatedMember;
 import dev.troupe.raft.StateMachine;
@@ -36,6 +37,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RaftRefTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -158,6 +161,30 @@ class RaftRefTest {
     assertThat(ask("n3", new Add(10))).isEqualTo(16);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2", "n3"})
+  void aStopOfAllUnderLoadLeavesNothingForAnEditedRuleToRun(String last) {
+    start(Counter.OLD, Counter.OLD, Counter.OLD);
+    List<CompletableFuture<Long>> replies = new ArrayList<>();
+    var load =
+        sim.every(
+            Duration.ofMillis(5),
+            () -> replies.add(refs.get(last).ask(new Add(2), LIMIT).toCompletableFuture()));
+    sim.runUntil(() -> replies.size() > 9 && replies.get(9).isDone(), LIMIT);
+    members.keySet().stream().filter(node -> !node.equals(last)).forEach(this::stop);
+    sim.runFor(Duration.ofMillis(500));
+    load.cancel();
+    stop(last);
+    long acknowledged =
+        replies.stream().filter(it -> it.isDone() && !it.isCompletedExceptionally()).count();
+
+    restart(last, Counter.WITH_FEE);
+    members.keySet().stream()
+        .filter(node -> !node.equals(last))
+        .forEach(node -> restart(node, Counter.WITH_FEE));
+    assertThat(ask(last, Get.INSTANCE)).isEqualTo(2 * acknowledged);
+  }
+
   @Test
   void aSlowReplayIsCutShortByASnapshot() {
     start(
@@ -245,6 +272,11 @@ class RaftRefTest {
     }
     members.keySet().forEach(name -> sim.node(name, this::root));
     sim.runUntil(() -> refs.size() == behaviors.length, LIMIT);
+  }
+
+  private void stop(String node) {
+    sim.await(OrderlyStops.begin(sim.node(node)), LIMIT);
+    sim.node(node).crash();
   }
 
   private void restart(String node, RaftBehavior<?> version) {
