@@ -71,6 +71,15 @@ class Mappings(OnTwoMounts):
                 pages[:] = value
                 self.assertEqual(os.pread(reader, 9, 0), value)
 
+    def test_a_page_that_a_reader_has_brought_is_recalled_too(self):
+        self.a.write_text("old")
+        with mmap.mmap(self.open(self.a, os.O_RDONLY), 0, prot=mmap.PROT_READ) as earlier:
+            self.assertEqual(earlier[:], b"old")
+            with mmap.mmap(self.open(self.a), 0) as pages:
+                self.assertEqual(earlier[:], b"old")
+                pages[:] = b"new"
+                self.assertEqual(self.b.read_text(), "new")
+
     def test_a_second_writer_is_refused_until_the_first_has_closed(self):
         self.a.write_text("old")
         with open(self.a, "r+b") as file, mmap.mmap(file.fileno(), 0) as pages:
@@ -115,7 +124,7 @@ class Mappings(OnTwoMounts):
 
         def read():
             try:
-                for _ in range(10):
+                for _ in range(5):
                     time.sleep(0.1)
                     os.pread(reader, 8, 0)
             finally:

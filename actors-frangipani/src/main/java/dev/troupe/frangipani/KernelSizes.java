@@ -90,6 +90,10 @@ final class KernelSizes {
     doubted.addAll(byLock.values());
   }
 
+  boolean anyDoubted() {
+    return !doubted.isEmpty();
+  }
+
   void refresh(Transaction tx, Inode file) {
     OpenNode known = byLock.get(file.block);
     if (!doubted.contains(known)) {

@@ -272,6 +272,11 @@ public final class Vfs {
         });
   }
 
+  /** Whether {@link #refreshSizes} has work. Only for the receiver of a call's result. */
+  public boolean doubtsSizes() {
+    return kernel.sizes.anyDoubted();
+  }
+
   /** Tells the kernel of the open files that other workstations have extended. */
   public VfsCall<Void> refreshSizes() {
     return call("sizes", (mount, call) -> kernel.sizes.refreshAll(mount, () -> call.succeed(null)));

@@ -34,8 +34,10 @@ final class FileRequests {
   private final Map<Long, OpenFile> byHandle = new ConcurrentHashMap<>();
   private final AtomicLong handles = new AtomicLong();
   private final WriteBuffers buffers = new WriteBuffers();
+  private final PageRecaller recaller;
 
-  FileRequests(Vfs vfs, Replies replies, Structs structs) {
+  FileRequests(Vfs vfs, Replies replies, Structs structs, PageRecaller recaller) {
+    this.recaller = recaller;
     this.vfs = vfs;
     this.replies = replies;
     this.structs = structs;
@@ -84,6 +86,9 @@ final class FileRequests {
     // The kernel's idea of the file's end may be old.
     OptionalLong position = has(flags, O_APPEND) ? OptionalLong.empty() : OptionalLong.of(offset);
     ByteBuffer kept = buffers.keep(in.skip(4).bytes(size));
+    if (has(how, WRITE_CACHE)) {
+      recaller.onPagesWritten(in.node());
+    }
     replies.start(
         in,
         has(how, WRITE_CACHE)

@@ -46,14 +46,16 @@ record LockRequests(Vfs vfs, Replies replies, FileRequests files, Notifications 
    * left. It holds the lock even if the cluster is away by now.
    */
   private void grantWhenFresh(Request in) {
-    vfs.refreshSizes()
-        .start(
-            (nothing, failure) -> {
-              var unused =
-                  notifications
-                      .allCarriedOut()
-                      .thenRun(() -> replies.reply(in, 0, Replies.message(0)));
-            });
+    if (vfs.doubtsSizes()) {
+      vfs.refreshSizes().start((nothing, failure) -> grantWhenNotified(in));
+    } else {
+      grantWhenNotified(in);
+    }
+  }
+
+  private void grantWhenNotified(Request in) {
+    var unused =
+        notifications.allCarriedOut().thenRun(() -> replies.reply(in, 0, Replies.message(0)));
   }
 
   private static ByteLock decode(Request in) {

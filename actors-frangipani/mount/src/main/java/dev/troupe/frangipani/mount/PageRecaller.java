@@ -7,8 +7,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
@@ -18,8 +20,8 @@ import java.util.function.Consumer;
  * Has the kernel write and drop all pages of a file while programs go on using them.
  *
  * <p>A round holds new reads of pages back, and invalidates the ranges between them. A later read
- * may lock a page for which the invalidation then waits. So a slow round serves the reads, and
- * another round follows with more patience.
+ * may lock a page for which the invalidation then waits. So a round that stalls serves the reads,
+ * and another round follows with more patience.
  */
 final class PageRecaller {
   /** Lets a program use the page that it has just got, or two mounts might never get on. */
@@ -35,6 +37,9 @@ final class PageRecaller {
   private final Executor sender = Notifications.thread("fuse-recall-sender");
   private final Map<Long, VfsCall<Void>> recalls = new HashMap<>();
   private final Map<Long, List<Read>> held = new HashMap<>();
+
+  /** The files of which the kernel has written a page since the last look. */
+  private final Set<Long> progressing = new HashSet<>();
 
   PageRecaller(Consumer<ByteBuffer> notifier) {
     this.notifier = notifier;
@@ -52,6 +57,12 @@ final class PageRecaller {
     return reads != null && reads.add(new Read(offset, offset + size, serve));
   }
 
+  synchronized void onPagesWritten(long node) {
+    if (held.containsKey(node)) {
+      progressing.add(node);
+    }
+  }
+
   private void run(long node, VfsCall<Void> done) {
     long patience = FIRST_PATIENCE_MILLIS;
     while (!dropsAll(node, patience)) {
@@ -67,7 +78,7 @@ final class PageRecaller {
     CompletableFuture<Void> sent =
         CompletableFuture.runAsync(() -> messages.forEach(notifier), sender);
     while (!sent.thenApply(none -> true).completeOnTimeout(false, patience, MILLISECONDS).join()) {
-      if (holdsAny(node)) {
+      if (mayWaitForRead(node)) {
         letGo(node).forEach(read -> read.serve().run());
         sent.join();
         return false;
@@ -94,11 +105,12 @@ final class PageRecaller {
     held.put(node, new ArrayList<>());
   }
 
-  private synchronized boolean holdsAny(long node) {
-    return !held.get(node).isEmpty();
+  private synchronized boolean mayWaitForRead(long node) {
+    return !progressing.remove(node) && !held.get(node).isEmpty();
   }
 
   private synchronized List<Read> letGo(long node) {
+    progressing.remove(node);
     return held.remove(node);
   }
 

@@ -38,7 +38,7 @@ final class Session {
     Vfs vfs = new Vfs(client, notifications);
     Structs structs = new Structs(mounter);
     names = new NameRequests(vfs, replies, structs);
-    files = new FileRequests(vfs, replies, structs);
+    files = new FileRequests(vfs, replies, structs, notifications.recaller);
     reads = new ReadRequests(vfs, replies, files, notifications);
     attributes = new AttributeRequests(vfs, replies, structs, files);
     locks = new LockRequests(vfs, replies, files, notifications);
