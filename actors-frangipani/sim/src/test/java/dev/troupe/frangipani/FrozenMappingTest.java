@@ -1,0 +1,67 @@
+package dev.troupe.frangipani;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The kernel of w1 has a changed page while w1 stands still beyond its lease. */
+class FrozenMappingTest extends Scene {
+  private final SimKernel kernel = new SimKernel(world, "w1");
+  private final List<VfsCall<Void>> recalls = new ArrayList<>();
+  private OpenFile file;
+
+  @BeforeEach
+  void mapAndFreeze() {
+    kernel.onRecall = recalls::add;
+    append("w1", "/f", "old");
+    sync("w1");
+    file = kernel.await(vfs -> vfs.create(Vfs.ROOT, "f", READ_WRITE, 0, new Vfs.User(0, 0))).file();
+    assertThat(errno(this::readPage)).isNull();
+    sim.node("w1").pause();
+    sim.runUntil(() -> world.watch.counts().of("logs recovered") > 0, FrangipaniWorld.LIMIT);
+  }
+
+  @Test
+  void thePageIsKeptIfOthersHaveOnlyRead() {
+    assertThat(read("w2", "/f")).isEqualTo("old");
+    sim.node("w1").resume();
+
+    assertThat(errno(this::writePage)).isNull();
+    assertThat(recalls).isNotEmpty();
+    assertThat(read("w2", "/f")).isEqualTo("map");
+  }
+
+  @Test
+  void thePageDoesNotUndoAnotherWriteAndItsMappingFails() {
+    OpenFile other = open("w2", "/f");
+    on("w2", fs -> fs.write(other, 0, UTF_8.encode("new")));
+    sim.node("w1").resume();
+
+    assertThat(errno(this::writePage)).isEqualTo(Errno.EIO);
+    assertThat(errno(this::readPage)).isEqualTo(Errno.EIO);
+    assertThat(read("w2", "/f")).isEqualTo("new");
+  }
+
+  private VfsCall<Void> readPage(Vfs vfs) {
+    return vfs.readPages(file, 0, () -> ByteBuffer.allocate(4096));
+  }
+
+  private VfsCall<Long> writePage(Vfs vfs) {
+    return vfs.writePages(file, 0, UTF_8.encode("map"));
+  }
+
+  /** Null if it succeeds. */
+  private <T> Errno errno(Function<Vfs, VfsCall<T>> call) {
+    CompletableFuture<Errno> end = new CompletableFuture<>();
+    kernel.call(call, (result, errno) -> end.complete(errno));
+    sim.runUntil(end::isDone, FrangipaniWorld.LIMIT);
+    return end.join();
+  }
+}
