@@ -6,6 +6,8 @@ package dev.troupe.frangipani;
  */
 final class ParentTable {
   /**
+   * The place of a directory.
+   *
    * @param parent an inode's number
    * @param cursor of the name, as {@link Directory#cursorOf} gives it
    * @param lookups as many as the kernel has not forgotten
@@ -37,7 +39,7 @@ final class ParentTable {
     }
     int at = find(node);
     size += nodes[at] == 0 ? 1 : 0;
-    set(at, node, link.parent() << Integer.SIZE | link.cursor(), link.lookups());
+    set(at, node, (link.parent() << Integer.SIZE) | link.cursor(), link.lookups());
   }
 
   void remove(long node) {
