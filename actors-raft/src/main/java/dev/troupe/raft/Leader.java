@@ -2,13 +2,11 @@ package dev.troupe.raft;
 
 import dev.troupe.raft.ClientMessage.Propose;
 import dev.troupe.raft.ClientMessage.Read;
-import dev.troupe.raft.ClientMessage.ReadRefused;
 import dev.troupe.raft.ClientMessage.Refusal;
 import dev.troupe.raft.RaftEvent.EntriesAppended;
 import dev.troupe.raft.RaftMessage.AppendAccepted;
 import dev.troupe.raft.RaftMessage.AppendRejected;
 import dev.troupe.raft.RaftMessage.ReadIndex;
-import dev.troupe.raft.RaftMessage.ReadIndexReply;
 import dev.troupe.raft.RaftMessage.SnapshotReply;
 import dev.troupe.raft.RaftNode.Command;
 import dev.troupe.raft.RaftNode.Timeout;
@@ -27,13 +25,10 @@ final class Leader extends Role {
   private final Replicator replicator;
   private final Proposals proposals = new Proposals();
   private final ClientStreams streams = new ClientStreams();
-  private final ReadRounds reads;
-  private final RoundAsking asking;
+  private final LeaderReads reads;
   private final long term;
-  private final Optional<Lease> lease;
   private final MembershipChange change;
   private final LeadershipTransfer transfer;
-  private final long firstIndex; // of the no-op of its term
   private final Batch batch = new Batch();
   private final Speculation speculation;
   private final DivergedFollowers diverged;
@@ -48,15 +43,13 @@ final class Leader extends Role {
 
   Leader(Member me) {
     super(me);
-    this.reads = new ReadRounds(me.settings().maxPendingReads());
-    this.replicator = new Replicator(me, reads);
-    this.asking = new RoundAsking(me, replicator, reads);
+    ReadRounds rounds = new ReadRounds(me.settings().maxPendingReads());
+    this.replicator = new Replicator(me, rounds);
     this.term = me.state().term();
-    this.firstIndex = me.log().lastIndex() + 1;
-    this.lease =
-        me.settings().reads().lease() ? Optional.of(new Lease(me, replicator)) : Optional.empty();
+    long firstIndex = me.log().lastIndex() + 1; // of the no-op of its term
     this.change = new MembershipChange(me, firstIndex, replicator, this::appendConfiguration);
     this.transfer = new LeadershipTransfer(me, replicator);
+    this.reads = new LeaderReads(me, replicator, rounds, transfer, this::scheduleFlush);
     this.speculation = new Speculation(me, batch, proposals, this::appendTaken);
     this.diverged =
         new DivergedFollowers(me, replicator, transfer, this::isDrained, this::tickIfIdle);
@@ -95,8 +88,7 @@ final class Leader extends Role {
     heartbeat.cancel();
     me.timers().cancel(Timeout.DEADLINE);
     me.timers().cancel(Timeout.PACING);
-    asking.stop();
-    reads.abandon().forEach(question -> question.refuse().run());
+    reads.abandon();
     me.frames().left(term, streams);
     change.abandon();
     transfer.onSteppedDown();
@@ -119,7 +111,7 @@ final class Leader extends Role {
         new RaftStatus.Leading(
             unappliedBytes(),
             proposals.size() + batch.commands(),
-            reads.size(),
+            reads.waiting(),
             replicator.statuses()));
   }
 
@@ -184,10 +176,7 @@ final class Leader extends Role {
     if (!waitsForCommit()) {
       appendBatch();
     }
-    if (reads.start()) {
-      startRound();
-    }
-    confirmReads();
+    reads.onFlush();
     return this;
   }
 
@@ -231,11 +220,6 @@ final class Leader extends Role {
     return diverged.handsOverForStop();
   }
 
-  private void startRound() {
-    lease.ifPresent(held -> held.onRound(reads.round()));
-    asking.ask();
-  }
-
   /** To the followers first, then to our own disk: both are under way at the same time (10.2.1). */
   private void append(Entries entries) {
     for (Entries part : Entries.split(entries, me.settings().maxAppendBytes())) {
@@ -272,7 +256,7 @@ final class Leader extends Role {
     if (replicator.onAccepted(reply, storage)) { // mostly not, in an idle group
       advanceCommit();
     }
-    confirmReads();
+    reads.confirmReads();
     replicator.replicate(reply.from());
     change.step();
     transfer.step();
@@ -281,7 +265,7 @@ final class Leader extends Role {
   @Override
   protected void onRejected(AppendRejected reply, long storage) {
     replicator.onRejected(reply, storage);
-    confirmReads();
+    reads.confirmReads();
   }
 
   @Override
@@ -291,7 +275,7 @@ final class Leader extends Role {
       diverged.onInstalled(reply.from());
     }
     advanceCommit();
-    confirmReads();
+    reads.confirmReads();
   }
 
   @Override
@@ -369,67 +353,13 @@ final class Leader extends Role {
 
   @Override
   protected Behavior<Command> onRead(Read read) {
-    long pending = (long) reads.size() + me.queriesHandedOver() + read.queries().size();
-    boolean taken =
-        pending <= me.settings().maxPendingReads()
-            && confirm(
-                new ReadRounds.Question(
-                    read.queries().size(),
-                    () -> me.read(read),
-                    () -> refuse(read, Refusal.NOT_LEADER)));
-    if (!taken) {
-      refuse(read, Refusal.BUSY);
-    }
+    reads.onRead(read);
     return this;
   }
 
-  /** What a follower reads, now or later, is not older than what is committed now. */
   @Override
   protected void onReadIndex(ReadIndex ask) {
-    confirm(new ReadRounds.Question(1, () -> answer(ask), () -> {})); // the refused ask again
-  }
-
-  private void answer(ReadIndex ask) {
-    replicator.tellCommit(ask.from());
-    me.send(ask.from(), new ReadIndexReply(me.self(), ask.term(), ask.number(), me.commitIndex()));
-  }
-
-  private boolean confirm(ReadRounds.Question question) {
-    if (holdsLease()) {
-      question.answer().run();
-      return true;
-    }
-    boolean taken = reads.add(question);
-    if (taken) {
-      scheduleFlush();
-    }
-    return taken;
-  }
-
-  private boolean holdsLease() {
-    return lease.isPresent()
-        && me.commitIndex() >= firstIndex
-        && !transfer.hasEverBegun()
-        && lease.get().holds();
-  }
-
-  private void confirmReads() {
-    // Before an entry of its own term is committed a leader does not know what is (§8).
-    if (me.commitIndex() >= firstIndex
-        && reads.isConfirming()
-        && replicator.isConfirmed(reads.confirmingRound())) {
-      asking.onConfirmed();
-      reads.confirmed().forEach(question -> question.answer().run());
-      if (reads.start()) {
-        startRound();
-      }
-    }
-  }
-
-  private void refuse(Read read, Refusal reason) {
-    me.sendToClient(
-        read.client(),
-        new ReadRefused(read.incarnation(), read.batch(), reason, Optional.empty(), 0));
+    reads.onReadIndex(ask);
   }
 
   // ---- time
@@ -446,7 +376,7 @@ final class Leader extends Role {
     } else if (timeout == Timeout.DEADLINE) {
       onDeadline();
     } else if (timeout == Timeout.ROUND) {
-      asking.onTimer();
+      reads.onRoundTimer();
     } else if (timeout == Timeout.PACING) {
       replicator.onPacingTimer();
     } else if (timeout == Timeout.REMOVED && !me.isVoter()) {
@@ -458,11 +388,7 @@ final class Leader extends Role {
   }
 
   private void onHeartbeatDue() {
-    lease.ifPresent(
-        held -> {
-          reads.renew();
-          held.onRound(reads.round());
-        });
+    reads.renewLease();
     replicator.onHeartbeatDue();
     me.compaction().onHeartbeat(this::transfer);
     deadlines.watchSkew();

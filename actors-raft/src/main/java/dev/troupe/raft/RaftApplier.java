@@ -3,9 +3,7 @@ package dev.troupe.raft;
 import dev.troupe.journal.DiskJobs;
 import dev.troupe.raft.ClientMessage.Outcome;
 import dev.troupe.raft.Proposals.Waiter;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -104,6 +102,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private final Optional<Checkpoints> onDisk;
   private final Prefetch prefetch;
   private final SessionTable sessions;
+  private final StateRestorer restorer;
   private final Executor blocking;
   private final Executor diskJobs;
   private final StashBuffer<Command> later;
@@ -129,6 +128,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
             : Optional.empty();
     this.prefetch = new Prefetch(machine, context.getLog());
     this.sessions = new SessionTable(SessionLimits.of(setup.settings().sessions()));
+    this.restorer = new StateRestorer(setup, machine, sessions, onDisk);
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
     this.diskJobs = DiskJobs.of(context.getSystem());
     this.queries = new QueryRunner(context, setup, member, machine, prefetch, blocking);
@@ -385,30 +385,17 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     SnapshotMeta snapshot = restore.snapshot();
     speculator.ifPresent(it -> it.beforeRestore(snapshot));
     if (onDisk.isPresent()) { // only links; and no thread may touch the folder after this actor
-      return onRestored(new Restored(snapshot, failureOfReading(snapshot)));
+      return onRestored(new Restored(snapshot, restorer.failureOfReading(snapshot)));
     }
     getContext()
         .pipeToSelf(
-            CompletableFuture.supplyAsync(() -> failureOfReading(snapshot), blocking),
+            CompletableFuture.supplyAsync(() -> restorer.failureOfReading(snapshot), blocking),
             (failure, error) ->
                 new Restored(snapshot, error == null ? failure : Optional.of(error)));
     return Behaviors.receive(Command.class)
         .onMessage(Restored.class, this::onRestored)
         .onAnyMessage(this::keepForLater)
         .build();
-  }
-
-  private Optional<Throwable> failureOfReading(SnapshotMeta snapshot) {
-    try {
-      if (onDisk.isPresent()) {
-        onDisk.get().restore(snapshot, sessions);
-      } else {
-        SnapshotReader.read(setup.snapshots(), snapshot, this::restoreFrom);
-      }
-      return Optional.empty();
-    } catch (Throwable e) { // thrown again by the actor
-      return Optional.of(e);
-    }
   }
 
   private Behavior<Command> onRestored(Restored restored) {
@@ -418,7 +405,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       speculator.get().diverge(snapshot.index(), diverged);
       return later.unstashAll(this);
     }
-    restored.failure().ifPresent(failure -> notRestored(snapshot, failure));
+    restored.failure().ifPresent(failure -> restorer.notRestored(snapshot, failure));
     appliedIndex = snapshot.index();
     restoredIndex = snapshot.index();
     appliedTerm = snapshot.term();
@@ -426,26 +413,6 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     reportApplied(nextDeadline());
     speculator.ifPresent(it -> it.onApplied(appliedIndex, this::whenAdmitted));
     return later.unstashAll(this);
-  }
-
-  private void notRestored(SnapshotMeta snapshot, Throwable failure) {
-    if (failure instanceof SnapshotReader.Unusable unusable) {
-      throw new StopsForGood.SnapshotUnusable(setup, snapshot, unusable);
-    }
-    if (failure instanceof IOException e) { // the member starts again, until its disk is well
-      String where = setup.snapshots().where(snapshot);
-      throw new UncheckedIOException("snapshot " + where + " cannot be read: " + e, e);
-    }
-    if (failure instanceof Error ofTheJvm) {
-      throw ofTheJvm;
-    }
-    throw new IllegalStateException("snapshot " + snapshot + " was not restored", failure);
-  }
-
-  private void restoreFrom(DataInputStream in) throws IOException {
-    sessions.restore(in);
-    machine.restore(in);
-    nextDeadline(); // a state that cannot tell it is no state
   }
 
   private Behavior<Command> onDelete(DeleteSnapshotsBefore before) {
