@@ -12,6 +12,7 @@ final class Compaction {
   private final ActorRef<RaftApplier.Command> applier;
   private boolean underWay;
   private boolean lastIsDamaged;
+  private boolean tookOver;
   private long requested; // the index that a snapshot was asked to reach
   private long nextAt; // after a failure, not at once
   private long lastPart; // of the node's budget, when a snapshot could last have been taken
@@ -46,7 +47,7 @@ final class Compaction {
           case UNDER_WAY -> mostLogBytes();
           case GETS_ON -> mostWhileItGetsOn();
         };
-    boolean mayTry = !underWay && me.now() - nextAt >= 0 && !me.divergence().exists();
+    boolean mayTry = isPossible() && !underWay && me.now() - nextAt >= 0;
     boolean due =
         lastIsDamaged
             ? me.lastApplied() > me.state().snapshot().index()
@@ -64,6 +65,18 @@ final class Compaction {
   void request(long index, Transfer transfer) {
     requested = Math.max(requested, index);
     startIfDue(transfer);
+  }
+
+  /**
+   * A new version of a {@link SpeculativeMachine} takes none before it has run all old entries. If
+   * it cannot, the last version is needed again, and may be unable to read the new one's snapshot.
+   */
+  boolean isPossible() {
+    if (!me.speculates()) {
+      return true;
+    }
+    tookOver = !me.divergence().exists() && (tookOver || me.hasAppliedThisTerm());
+    return tookOver;
   }
 
   /** A requested snapshot is neither taken nor has it failed. */

@@ -104,7 +104,9 @@ final class DivergedFollowers {
     if (!holding && rested && me.configuration().isQuorum(this::awaitsSnapshot)) {
       hold();
     }
-    needs.forEach(this::serve);
+    if (me.hasAppliedThisTerm()) { // until then this leader may yet diverge itself
+      needs.forEach(this::serve);
+    }
     if (holding) {
       handOverOnceQuiet();
     }

@@ -91,7 +91,7 @@ final class FinalSnapshot {
       requested = true;
       me.compaction().request(me.commitIndex(), Compaction.Transfer.NONE);
     }
-    if (requested && (me.divergence().exists() || !me.compaction().isRequested())) {
+    if (requested && (!me.compaction().isPossible() || !me.compaction().isRequested())) {
       me.whenDurable(take.onDone());
       return;
     }

@@ -461,6 +461,13 @@ final class Member {
     return speculates || setup.stateMachine() instanceof SpeculativeMachine.Maker;
   }
 
+  /** It has run its log into the current term, and so past all that former leaders have left. */
+  boolean hasAppliedThisTerm() {
+    return lastApplied > restoringTo
+        && log().knows(lastApplied)
+        && log().term(lastApplied) == state.term();
+  }
+
   void onSpeculates() {
     speculates = true;
     setup.observer().speculates(self());

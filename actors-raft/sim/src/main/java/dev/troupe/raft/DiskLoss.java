@@ -27,7 +27,11 @@ final class DiskLoss {
    */
   void mayBegin() {
     List<SimNode> others = new ArrayList<>(world.sim.nodes());
-    if (world.sim.random().nextBoolean() || underWay || others.size() < 3 || !allAreKnown()) {
+    if (world.sim.random().nextBoolean()
+        || !world.losesDisks
+        || underWay
+        || others.size() < 3
+        || !allAreKnown()) {
       world.sim.trace("the disks stay");
       return;
     }

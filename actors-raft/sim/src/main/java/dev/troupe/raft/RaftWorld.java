@@ -39,6 +39,10 @@ final class RaftWorld implements AutoCloseable {
 
   final Sim sim;
   final RaftProperties properties;
+
+  /** False while two versions run: a lost disk may hold the only snapshot between them. */
+  boolean losesDisks = true;
+
   private final Exercise exercise;
   private final ReadWatch reads;
   private final FailureWatch failures = new FailureWatch();

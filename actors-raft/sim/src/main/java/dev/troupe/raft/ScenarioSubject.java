@@ -19,6 +19,7 @@ final class ScenarioSubject implements WorkloadRun.Subject {
   ScenarioSubject(WorkloadRun run, BehaviorScenario<?> tested) {
     this.sim = run.world.sim;
     this.scenario = new SimulatedScenario(sim, tested);
+    run.world.losesDisks = !scenario.upgrades();
     this.upgrade =
         scenario.upgrades()
             ? Optional.of(new RollingUpgrade(sim, run.divergences()))

@@ -186,6 +186,29 @@ class RaftRefTest {
   }
 
   @Test
+  void anEditedMemberTakesNoSnapshotBeforeItHasRunTheOldTerms() {
+    var old = Counter.OLD.onCommand(Other.class, (count, other) -> RaftEffect.of(count, null));
+    start(old, old, old);
+    assertThat(ask("n1", new Other(null))).isNull();
+    sim.node("n3").crash();
+    sim.await(refs.get("n1").snapshot(LIMIT), LIMIT);
+    for (int i = 0; i < 8; i++) { // so that n3 gets the log in several parts
+      ask("n1", new Other(new byte[100_000]));
+    }
+    assertThat(ask("n1", new Add(7))).isEqualTo(7);
+    restart("n1", old);
+    restart("n2", old);
+    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(7);
+    restart(
+        "n3", Counter.WITH_FEE.onCommand(Other.class, (count, it) -> RaftEffect.of(count, null)));
+    sim.runFor(Duration.ofSeconds(3));
+    assertThat(snapshots)
+        .filteredOn(taken -> taken.member().equals("n3"))
+        .isNotEmpty()
+        .allMatch(RaftNotice.SnapshotTaken::received);
+  }
+
+  @Test
   void aSlowReplayIsCutShortByASnapshot() {
     start(
         Counter.OLD.onCommand(
