@@ -107,9 +107,10 @@ final class Reclaim implements Operation<Void> {
     Set<Long> unlocked = renewAdvisoryLocks(mount, verdict, version);
     for (OpenFile file : mount.openFiles()) {
       long lock = Layout.inode(file.inode);
-      // A lock in one file may guard another.
+      // A lock in one file may guard another. A file that failed could not end its own locks.
       boolean unguarded =
           !unlocked.isEmpty()
+              && !unwritten.locked.contains(lock)
               && !verdict.keeps(lock)
               && !ReclaimRules.isSame(lost.cache.peek(lock), stored.get(lock));
       if (!exists(file, mount.cache.peek(lock))

@@ -175,7 +175,9 @@ class ReclaimTest extends Scene {
     OpenFile lock = open("w1", "/lock");
     OpenFile guarded = open("w1", "/guarded");
     OpenFile other = open("w1", "/other");
+    OpenFile ownLock = open("w1", "/own");
     on("w1", fs -> fs.tryLock(lock, 0, 1, false));
+    on("w1", fs -> fs.tryLock(ownLock, 0, 1, false));
     sync("w1");
 
     freezeWhile(
@@ -183,11 +185,13 @@ class ReclaimTest extends Scene {
           OpenFile rival = open("w2", "/lock");
           assertThat(this.<Boolean>on("w2", fs -> fs.tryLock(rival, 0, 1, false))).isTrue();
           append("w2", "/guarded", "theirs");
+          append("w2", "/own", "theirs");
         });
 
     assertThat(write(lock, "!")).isEqualTo(Reason.LEASE_LOST);
     assertThat(write(guarded, "!")).isEqualTo(Reason.LEASE_LOST);
     assertThat(write(other, "!")).isNull();
+    assertThat(write(ownLock, "!")).isNull();
   }
 
   @Test
