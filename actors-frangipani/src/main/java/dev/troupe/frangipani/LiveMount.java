@@ -247,10 +247,7 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
     } else if (settings.workstation().syncClose()) {
       when(() -> reclaim == null || call.isOver(), () -> syncFile(file, call));
     } else {
-      if (cache.awaitsWriteBack(Layout.inode(file.inode))) {
-        writeBack.requestSoon();
-      }
-      call.succeed(null);
+      writeBack.onClose(Layout.inode(file.inode), () -> call.succeed(null));
     }
   }
 

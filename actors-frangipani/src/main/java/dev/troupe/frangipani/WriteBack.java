@@ -28,6 +28,9 @@ final class WriteBack {
   /** Up to here, writing data twice is cheaper than putting all metadata in place. */
   static final int FEW_BYTES = 40 << 10;
 
+  private static final int WAITING_CLOSES = 8;
+  private static final int CLOSE_TICKS = 3;
+
   private final LiveMount mount;
   private final Cache cache;
   private final PetalClient petal;
@@ -55,6 +58,8 @@ final class WriteBack {
   private long runningBytes;
   private long cleanAtNanos;
   private long writtenAtNanos;
+  private long closedAtNanos;
+  private long closesInBurst;
 
   WriteBack(LiveMount mount) {
     this.mount = mount;
@@ -89,6 +94,28 @@ final class WriteBack {
   /** Asks for a write-back once {@code close-behind} has passed since the last one began. */
   void requestSoon() {
     wantedSoon = true;
+  }
+
+  /**
+   * Without its helper, {@code umount} waits for nothing. So in a mounted folder the first closes
+   * after a quiet time wait for Petal, though only briefly.
+   */
+  void onClose(long lock, Runnable then) {
+    if (!cache.isDirty(lock)) {
+      then.run();
+      return;
+    }
+    long now = mount.world.clock().monotonicNanos();
+    closesInBurst = now - closedAtNanos > settings.closeBehind().toNanos() ? 1 : closesInBurst + 1;
+    closedAtNanos = now;
+    wantedSoon |= cache.awaitsWriteBack(lock);
+    if (mount.kernel == null || closesInBurst > WAITING_CLOSES) {
+      then.run();
+    } else {
+      long number = cache.awaitsWriteBack(lock) ? request() : count;
+      long lastTick = mount.ticks() + CLOSE_TICKS;
+      mount.when(() -> hasEnded(number) || mount.ticks() >= lastTick, then);
+    }
   }
 
   /** Runs the work when all that was asked for is durable, or Petal is full. */

@@ -1,8 +1,10 @@
 package dev.troupe.frangipani;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,22 @@ class ClosedFilesTest {
 
       assertThat(names("w2", "/")).hasSize(20);
       assertThat(read("w2", "/renamed")).isEqualTo("text");
+    }
+
+    @Test
+    void aLoneCloseInAMountedFolderWaitsButNotForAClusterThatIsAway() {
+      SimKernel kernel = new SimKernel(world, "w1");
+      OpenFile file =
+          kernel.await(vfs -> vfs.create(Vfs.ROOT, "f", READ_WRITE, 0600, SimKernel.USER)).file();
+      kernel.await(vfs -> vfs.write(file, OptionalLong.empty(), UTF_8.encode("text"), false));
+      kernel.await(vfs -> vfs.flush(file, 1));
+      world.filter = (from, message) -> !from.equals("w1");
+
+      kernel.await(vfs -> vfs.write(file, OptionalLong.empty(), UTF_8.encode(" more"), false));
+      Duration before = sim.now();
+      kernel.await(vfs -> vfs.flush(file, 1));
+      assertThat(sim.now().minus(before)).isLessThan(BEHIND);
+      assertThat(read("w2", "/f")).isEqualTo("text");
     }
   }
 
