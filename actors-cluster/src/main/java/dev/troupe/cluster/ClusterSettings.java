@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -116,7 +117,7 @@ public record ClusterSettings(
     if (!kept.equals(Optional.of(identity))) {
       identity.write(own);
     }
-    SortedMap<String, String> located = new TreeMap<>(voters);
+    NavigableMap<String, String> located = new TreeMap<>(voters);
     located.replaceAll(known.voters()::getOrDefault);
     located.replace(name, self);
     return new ClusterSettings(name, data, located, config.getBoolean(JOINS), known)
