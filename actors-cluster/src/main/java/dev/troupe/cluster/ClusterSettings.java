@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -117,8 +116,8 @@ public record ClusterSettings(
     if (!kept.equals(Optional.of(identity))) {
       identity.write(own);
     }
-    NavigableMap<String, String> located = new TreeMap<>(voters);
-    located.replaceAll(known.voters()::getOrDefault);
+    SortedMap<String, String> located = new TreeMap<>(voters);
+    located.replaceAll((voter, address) -> known.voters().getOrDefault(voter, address));
     located.replace(name, self);
     return new ClusterSettings(name, data, located, config.getBoolean(JOINS), known)
         .withLateMember(system);

@@ -94,7 +94,7 @@ final class AddressRules {
       return now;
     }
     SortedMap<String, String> voters = new TreeMap<>(now.voters());
-    voters.replaceAll(view.voters()::getOrDefault);
+    voters.replaceAll((name, address) -> view.voters().getOrDefault(name, address));
     return Configuration.of(voters, now.learners());
   }
 }
