@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -26,6 +27,20 @@ record Argument(List<Object> forms, String remedy, Either either, Time time) {
 
   Object value() {
     return forms.get(0);
+  }
+
+  /** The first or last of the forms next to its value. One such as 2024/3/1 sorts elsewhere. */
+  Object outermost(boolean last) {
+    if (!(value() instanceof String own)) {
+      return value();
+    }
+    Comparator<String> order = last ? Comparator.naturalOrder() : Comparator.reverseOrder();
+    return forms.stream()
+        .filter(String.class::isInstance)
+        .map(String.class::cast)
+        .filter(it -> it.startsWith(own) || own.startsWith(it))
+        .max(order)
+        .orElseThrow();
   }
 
   /** Whether it needs no change of the statement. */

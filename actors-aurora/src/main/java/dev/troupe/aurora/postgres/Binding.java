@@ -6,7 +6,6 @@ import dev.troupe.aurora.postgres.Comparisons.Operand;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.Trait;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -205,9 +204,7 @@ final class Binding {
           .collect(Collectors.joining(it.negated() ? " AND " : " OR "));
     }
 
-    /**
-     * The forms of a date sort next to each other, so a range ends at the first or last of them.
-     */
+    /** A range ends at the first or last of the forms that sort next to each other. */
     private String atEndOfForms(Bound bound) {
       return atEnd(bound.small(), bound.strict())
           + (bound.strict() ? " < " : " <= ")
@@ -215,15 +212,7 @@ final class Binding {
     }
 
     private String atEnd(Operand side, boolean last) {
-      Comparator<Object> order = Comparator.comparing(Object::toString);
-      return text(
-          side,
-          chosen(
-              withForms(Stream.of(side)),
-              it ->
-                  it.forms().stream().allMatch(String.class::isInstance)
-                      ? it.forms().stream().max(last ? order : order.reversed()).orElseThrow()
-                      : it.value()));
+      return text(side, chosen(withForms(Stream.of(side)), it -> it.outermost(last)));
     }
   }
 }

@@ -6,14 +6,19 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Translates {@code ::type} behind a literal or a parameter, which is how drivers write values.
- * Other casts are refused, because SQLite's round and fail differently.
+ * Other casts are refused, because SQLite's round and fail differently. A CAST of such a value is
+ * translated too where SQLite lacks the type, and would make 2024 of a date.
  */
 final class Casts {
   private static final Set<String> FURTHER_WORDS =
       Set.of("PRECISION", "VARYING", "WITH", "WITHOUT", "TIME", "ZONE");
+
+  private static final String FOREIGN = "(DATE|TIME|BOOL|UUID|BYTEA|JSON)";
+  private static final Pattern SIGN = Pattern.compile("(?i)::|AS\\s++" + FOREIGN);
 
   private final Map<Integer, SqlType> parameters = new HashMap<>();
   private final TokenEditor tokens;
@@ -23,17 +28,19 @@ final class Casts {
     for (int at = 0; at < tokens.size(); at++) {
       if (tokens.text(at).equals("::")) {
         translate(at);
+      } else if (tokens.keyword(at).equals("CAST") && tokens.keyword(at + 3).equals("AS")) {
+        translateCall(at);
       }
     }
   }
 
   static String translated(String sql) {
-    return sql.contains("::") ? new Casts(sql).tokens.edited() : sql;
+    return SIGN.matcher(sql).find() ? new Casts(sql).tokens.edited() : sql;
   }
 
   /** The types to which parameters are cast, by their numbers. */
   static Map<Integer, SqlType> ofParameters(String sql) {
-    return sql.contains("::") ? new Casts(sql).parameters : Map.of();
+    return SIGN.matcher(sql).find() ? new Casts(sql).parameters : Map.of();
   }
 
   private void translate(int at) {
@@ -47,6 +54,19 @@ final class Casts {
     }
     SqlType type = type(name.toString());
     tokens.replace(at - 1, last, operand(at - 1, type) + collation(type));
+  }
+
+  private void translateCall(int at) {
+    int last = at + 4;
+    StringBuilder name = new StringBuilder(tokens.keyword(last));
+    while (FURTHER_WORDS.contains(tokens.keyword(++last))) {
+      name.append(' ').append(tokens.keyword(last));
+    }
+    boolean isValue = tokens.parameter(at + 2) > 0 || tokens.text(at + 2).startsWith("'");
+    if (isValue && tokens.text(last).equals(")") && name.toString().matches(FOREIGN + ".*")) {
+      SqlType type = type(name.toString());
+      tokens.replace(at, last, operand(at + 2, type) + collation(type));
+    }
   }
 
   /** The schema gets none, because native SQLite must read an export. */

@@ -99,13 +99,11 @@ final class CopyIn {
     batch.add(row);
   }
 
-  /** Numbers are left to the column's affinity. */
   private static Object value(SqlType type, String text) {
-    if (type.isTemporal()) {
-      return Temporals.forms(Temporals.respelled(text, type).orElse(text), Parameters.UNSPECIFIED)
-          .get(0);
+    if (type == SqlType.BOOLEAN || type == SqlType.BLOB) {
+      return Casts.value(text, type);
     }
-    return type == SqlType.BOOLEAN || type == SqlType.BLOB ? Casts.value(text, type) : text;
+    return type.isNumber() || type.isTemporal() ? Reading.copied(text, type) : text;
   }
 
   private CompletionStage<List<SqlResult>> executeInTime() {

@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
+import dev.troupe.aurora.postgres.Comparisons.Operand;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,16 +22,21 @@ record Literals(String sql, int before, List<String> texts) {
   private static final Pattern READABLE =
       Pattern.compile(".{10}[ T](?!00:00:00)[0-9:.]+(Z|[-+]..:..)");
 
-  private static final Pattern ZONED =
-      Pattern.compile("(?s)\\d{4}-\\d\\d-\\d\\d(?![ T][0-9:.]+$).+");
+  private static final Pattern ZONED = Pattern.compile("(?s)\\d{4}-\\d\\d-\\d\\d.+");
+  private static final Pattern CLOCK = Pattern.compile("\\d\\d?:\\d\\d[0-9:.]*+");
 
   static Literals of(Command.Sql command) {
     String sql = command.statements().get(0);
+    boolean defines = command.tag().startsWith("CREATE");
     if (sql.indexOf('\'') < 0) {
       return NONE;
     }
     TokenEditor tokens = new TokenEditor(sql);
-    Set<Integer> compared = compared(tokens);
+    List<Operand> operands = operands(tokens);
+    Set<Integer> compared = new HashSet<>();
+    operands.forEach(it -> compared.addAll(it.values()));
+    Set<Integer> alone = new HashSet<>();
+    operands.stream().filter(it -> it.first() == it.last()).forEach(it -> alone.add(it.first()));
     List<String> texts = new ArrayList<>();
     for (int at = 0; at < tokens.size(); at++) {
       String token = tokens.text(at);
@@ -39,7 +45,12 @@ record Literals(String sql, int before, List<String> texts) {
           && !(tokens.keyword(at - 1).equals("X") && tokens.touchesNext(at - 1))
           && !tokens.keyword(at + 1).equals("COLLATE")) {
         String text = token.substring(1, token.length() - 1).replace("''", "'");
-        if (token.endsWith("'") && mayHaveType(text, compared.contains(at))) {
+        // The schema takes no collation of ours, but must find the truth values that are stored.
+        boolean typed =
+            defines
+                ? alone.contains(at) && Reading.BOOLEAN.matcher(text).matches()
+                : mayHaveType(text, compared.contains(at), alone.contains(at));
+        if (token.endsWith("'") && typed) {
           texts.add(text);
           tokens.replace(at, at, "?" + (command.parameters() + texts.size()));
         }
@@ -49,26 +60,35 @@ record Literals(String sql, int before, List<String> texts) {
   }
 
   /** A comparison of constants alone, such as 1 = '1', keeps SQLite's answer. */
-  private static Set<Integer> compared(TokenEditor tokens) {
-    Set<Integer> values = new HashSet<>();
+  private static List<Operand> operands(TokenEditor tokens) {
+    List<Operand> all = new ArrayList<>();
     for (Comparison it : Comparisons.of(tokens)) {
       if (!it.operands()
           .allMatch(
               side ->
                   tokens.text(side.first()).matches("(?s)['0-9].*")
                       && side.first() == side.last())) {
-        it.operands().forEach(side -> values.addAll(side.values()));
+        it.operands().forEach(all::add);
+        it.operands().forEach(side -> all.addAll(side.elements()));
       }
     }
-    return values;
+    return all;
   }
 
-  private static boolean mayHaveType(String text, boolean compared) {
-    if (ZONED.matcher(text).matches()) {
+  /** Within an operand, the collation of a local time would override that of the other side. */
+  private static boolean mayHaveType(String text, boolean compared, boolean alone) {
+    if (Reading.LOCAL_TIME.matcher(text).matches()) {
+      return alone;
+    } else if (ZONED.matcher(text).matches()) {
       return compared || !READABLE.matcher(text).matches();
+    } else if (CLOCK.matcher(text).matches()) {
+      return compared || text.charAt(1) == ':';
+    } else if (Reading.UUID.matcher(text).matches()) {
+      return !Reading.uuid(text).equals(text);
     }
-    return Reading.TRUTH.matcher(text).matches()
+    return Reading.BOOLEAN.matcher(text).matches()
+        || Reading.OTHER_TIME.matcher(text).matches()
         || Reading.BYTES.matcher(text).matches()
-        || (compared && Reading.PRINTED_NUMBER.matcher(text).matches());
+        || (compared && Reading.NUMBER.matcher(text).matches() && !text.equals("NaN"));
   }
 }

@@ -56,20 +56,22 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
             finish.accept(Literals.NONE, Signature.UNKNOWN);
           }
         };
-    Literals literals = WITH_ROWS.contains(sql.tag()) ? Literals.of(sql) : Literals.NONE;
+    boolean typed = WITH_ROWS.contains(sql.tag()) || Probe.DEFINITIONS.contains(sql.tag());
+    Literals literals = typed ? Literals.of(sql) : Literals.NONE;
     if (literals.texts().isEmpty()) {
       asItIs.run();
     } else {
       transaction.admit(sql);
       steps.await(
-          signature(literals),
+          signature(Probe.of(literals, sql.tag())),
           found -> found.ifPresentOrElse(it -> finish.accept(literals, it), asItIs));
     }
   }
 
   /** Empty if it does not compile: SQLite also takes a quoted text for a name. */
-  private CompletionStage<Optional<Signature>> signature(Literals literals) {
-    return Signature.of(session, literals.sql())
+  private CompletionStage<Optional<Signature>> signature(Probe probe) {
+    return Signature.of(session, probe.sql())
+        .thenApply(probe::ofStatement)
         .thenApply(Optional::of)
         .exceptionally(Preparer::unlessMistaken);
   }

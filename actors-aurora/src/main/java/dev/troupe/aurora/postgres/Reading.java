@@ -1,32 +1,54 @@
 package dev.troupe.aurora.postgres;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
 import dev.troupe.aurora.types.TimeCollation;
 import dev.troupe.aurora.types.Trait;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads a text by the type that statement and schema give its place. */
 record Reading(Signature.Parameter place, TypeSettings settings) {
-  private static final Pattern NUMBER =
+  static final Pattern NUMBER =
       Pattern.compile("[-+]?(([0-9]++\\.?+[0-9]*+|\\.[0-9]++)([eE][-+]?[0-9]++)?|Infinity|NaN)");
 
   /** A number as programs print it. Other texts, such as 007, are strings. */
-  static final Pattern PRINTED_NUMBER =
+  private static final Pattern PRINTED_NUMBER =
       Pattern.compile("-?((0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][-+]?[0-9]{1,3})?|Infinity)");
 
-  static final Pattern TRUTH = Pattern.compile("t|f|true|false|TRUE|FALSE");
+  /** A truth value as drivers write it. */
+  private static final Pattern TRUTH = Pattern.compile("t|f|true|false|TRUE|FALSE");
+
+  /** The words that a BOOLEAN reads. */
+  static final Pattern BOOLEAN = Pattern.compile("(?i)t|true|y|yes|on|f|false|n|no|off");
+
+  static final Pattern UUID = Pattern.compile("\\{?(\\p{XDigit}{4}-?){8}\\}?");
+
+  /** A date or a timestamp without a zone, which sorts as a text even if it is no valid one. */
+  static final Pattern LOCAL_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d([ T][0-9:.]++)?");
+
+  /** The spellings of a time that are not ISO 8601, and would sort far from it. */
+  static final Pattern OTHER_TIME =
+      Pattern.compile(
+          "(?i)now|today|tomorrow|yesterday|epoch|\\d\\d?:[0-9:.]++ ?[ap]m"
+              + "|(?!\\d{4}-\\d\\d-\\d\\d)\\d{1,4}([-/.])\\d\\d?\\1\\d{1,4}([ T].{1,40})?"
+              + "|(?=.{0,40}\\d{4}).{0,16}\\b(jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec).{1,60}");
 
   /** The input of bytea: hexadecimal, or with at least one byte in octal. */
   static final Pattern BYTES =
       Pattern.compile("(?s)\\\\x\\p{XDigit}*+|(?:[^\\\\]++|\\\\\\\\)*+\\\\[0-3][0-7]{2}.*");
 
   /** The start of a timestamp. */
-  static final Pattern MOMENT = Pattern.compile("(?s)\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d.*");
+  private static final Pattern MOMENT =
+      Pattern.compile("(?s)\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d.*");
 
   /** A parameter for which the client has declared no type. */
   Argument untyped(String text) {
@@ -63,10 +85,16 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     } else if (!typed || (mayStayText && NUMBER.matcher(text).matches())) {
       return Argument.of(text);
     }
-    return typed(text)
-        .orElseGet(
-            () ->
-                isTime() && MOMENT.matcher(text).matches() ? unreadable(text) : Argument.of(text));
+    boolean misleads =
+        (isTime() && MOMENT.matcher(text).matches() && !LOCAL_TIME.matcher(text).matches())
+            || (place.type().isTemporal() && OTHER_TIME.matcher(text).matches());
+    return typed(text).orElseGet(() -> misleads ? unreadable(text) : Argument.of(text));
+  }
+
+  /** A field of COPY for a column of numbers or times. */
+  static Object copied(String text, SqlType type) {
+    Reading it = new Reading(new Signature.Parameter(type, "", Set.of()), TypeSettings.PRINTED);
+    return it.typed(text).orElseThrow(() -> it.invalid(text, "COPY it into a TEXT column")).value();
   }
 
   /** A value that the client has declared as text or as a time. */
@@ -102,8 +130,20 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
       return own ? Optional.of(Argument.of(text)) : time(text, Parameters.UNSPECIFIED);
     } else if (type == SqlType.BLOB && BYTES.matcher(text).matches()) {
       return Optional.of(Argument.of(Parameters.ofText(Parameters.BYTEA, text)));
+    } else if (type == SqlType.BLOB && place.has(Trait.COMPARED)) {
+      return Optional.of(Argument.ofForms(List.of(text, text.getBytes(UTF_8))));
+    } else if (type == SqlType.UUID && UUID.matcher(text).matches()) {
+      // It is stored as it came, because rows that refer to it may have that spelling.
+      return Optional.of(Argument.ofForms(Stream.<Object>of(text, uuid(text)).distinct().toList()));
     }
     return Optional.of(Argument.of(text));
+  }
+
+  /** The spelling that PostgreSQL prints. */
+  static String uuid(String text) {
+    return text.toLowerCase(Locale.ROOT)
+        .replaceAll("[-{}]", "")
+        .replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
   }
 
   private Argument unreadable(String text) {
@@ -111,14 +151,19 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     if (mayBeText && !(isTime() && MOMENT.matcher(text).matches())) {
       return Argument.of(text);
     }
-    throw new PgError(
+    throw invalid(text, "CAST it AS TEXT");
+  }
+
+  private PgError invalid(String text, String remedy) {
+    return new PgError(
         isTime() ? "22007" : "22P02",
-        "invalid input syntax for type %s: \"%s\"; to use it as text, CAST it AS TEXT"
+        "invalid input syntax for type %s: \"%s\"; to use it as text, %s"
             .formatted(
                 isTime()
                     ? moment() + " (ISO 8601)"
                     : place.type() == SqlType.BOOLEAN ? "BOOLEAN" : "NUMERIC",
-                Parameters.shown(text)));
+                Parameters.shown(text),
+                remedy));
   }
 
   /** Rows may have a truth value as the text that a driver has sent. */
@@ -130,9 +175,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
       Object number = number(bare);
       return Optional.of(Argument.of(fraction ? (Object) ((Number) number).doubleValue() : number));
     }
-    boolean truth =
-        TRUTH.matcher(bare).matches()
-            || (type == SqlType.BOOLEAN && bare.matches("(?i)t|true|y|yes|on|f|false|n|no|off"));
+    boolean truth = (type == SqlType.BOOLEAN ? BOOLEAN : TRUTH).matcher(bare).matches();
     return truth ? Optional.of(Argument.ofForms(List.of(truth(bare), text))) : Optional.empty();
   }
 
@@ -182,8 +225,16 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     if (!forms.contains(sent)) {
       forms.add(sent);
     }
+    if (type == SqlType.TIME && text.matches("..:..(:00)?")) {
+      forms.add(text.length() == "00:00".length() ? text + ":00" : text.substring(0, 5));
+    }
+    // Among timestamps a date is its midnight.
+    boolean midnight =
+        (type == SqlType.TIMESTAMP || type == SqlType.TIMESTAMPTZ) && place.has(Trait.COMPARED);
     Matcher form = TimeCollation.FORM.matcher(text);
-    if (!form.matches() || form.group("date") == null || form.group("time") == null) {
+    if (!form.matches()
+        || form.group("date") == null
+        || (form.group("time") == null && !midnight)) {
       return Argument.ofForms(forms);
     }
     String compared = (String) Temporals.forms(text, oid).get(0);

@@ -104,7 +104,7 @@ final class TokenEditor {
   int parameter(int at) {
     String token = text(at);
     boolean marked = token.startsWith("$") || token.startsWith("?");
-    return marked && token.matches(".[0-9]{1,5}") ? Integer.parseInt(token.substring(1)) : 0;
+    return marked && token.matches(".[0-9]{1,9}") ? Integer.parseInt(token.substring(1)) : 0;
   }
 
   /** Both ends are included. */

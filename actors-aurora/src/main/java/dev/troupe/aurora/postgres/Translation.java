@@ -33,7 +33,9 @@ final class Translation {
         : CatalogQuery.of(statement)
             .<Command>map(Command.Catalog::new)
             .orElseGet(
-                () -> new Translation(Serials.translated(Casts.translated(statement))).command());
+                () ->
+                    new Translation(ColumnDefinitions.translated(Casts.translated(statement)))
+                        .command());
   }
 
   /** Whether it is a CREATE TRIGGER that the next semicolon would not end. */

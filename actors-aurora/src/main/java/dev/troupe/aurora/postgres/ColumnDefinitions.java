@@ -1,14 +1,15 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.types.SqlType;
 import java.util.List;
 
-/** Makes a SERIAL primary key SQLite's AUTOINCREMENT. Any other SERIAL would stay NULL. */
-final class Serials {
+/** Translates the parts of a new column that SQLite would accept with another meaning. */
+final class ColumnDefinitions {
   private static final String TYPE = "(SMALL|BIG)?SERIAL|SERIAL[248]";
   private static final String TABLE = "CREATE (TEMP |TEMPORARY )?TABLE .*|ALTER TABLE .*";
 
-  private Serials() {}
+  private ColumnDefinitions() {}
 
   static String translated(String sql) {
     Tokens first = new Tokens(sql);
@@ -18,7 +19,10 @@ final class Serials {
     TokenEditor tokens = new TokenEditor(sql);
     if (String.join(" ", tokens.keyword(0), tokens.keyword(1), tokens.keyword(2), "")
         .matches(TABLE)) {
-      columns(tokens).forEach(name -> column(tokens, name));
+      for (int name : columns(tokens)) {
+        serial(tokens, name);
+        truthDefault(tokens, name);
+      }
     }
     return tokens.edited();
   }
@@ -35,7 +39,23 @@ final class Serials {
     return List.of();
   }
 
-  private static void column(TokenEditor tokens, int name) {
+  /** As a text, 'true' would count as false. */
+  private static void truthDefault(TokenEditor tokens, int name) {
+    if (!tokens.keyword(name + 1).matches("BOOL|BOOLEAN")) {
+      return;
+    }
+    for (int at = name + 2; !tokens.text(at).matches("|[,)]"); at = tokens.behind(at)) {
+      String value = tokens.text(at).replace("'", "");
+      if (tokens.keyword(at - 1).equals("DEFAULT")
+          && tokens.text(at).startsWith("'")
+          && Reading.BOOLEAN.matcher(value).matches()) {
+        tokens.replace(at, at, String.valueOf(Casts.value(value, SqlType.BOOLEAN).equals(1L)));
+      }
+    }
+  }
+
+  /** A SERIAL primary key becomes AUTOINCREMENT. Any other SERIAL would stay NULL. */
+  private static void serial(TokenEditor tokens, int name) {
     if (!tokens.keyword(name + 1).matches(TYPE) || tokens.keyword(name).equals("CONSTRAINT")) {
       return;
     }
