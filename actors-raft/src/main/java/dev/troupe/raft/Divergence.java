@@ -24,6 +24,11 @@ final class Divergence {
     boolean inSnapshot() {
       return index == restoredIndex;
     }
+
+    /** A snapshot whose reading has thrown gives no state that the operator could accept. */
+    boolean canBeAccepted() {
+      return !inSnapshot() || cause.getCause() == null;
+    }
   }
 
   /** Told to the member when its applier has refused this client's queries. */
@@ -36,8 +41,9 @@ final class Divergence {
 
   private static final String REMEDY =
       ". It takes the state from a voter that has it. If none has, start one voter with the last"
-          + " version of the application, and stop it in order once the group serves. To accept"
-          + " what this version computes instead, start one voter with"
+          + " version of the application, and stop it in order once the group serves.";
+  private static final String ACCEPT =
+      " To accept what this version computes instead, start one voter with"
           + " troupe.raft.accept-changes-until.%s = %s";
 
   private final Member me;
@@ -96,6 +102,7 @@ final class Divergence {
     String group = me.setup().group();
     return "member %s of group %s does not serve: %s"
             .formatted(me.self(), group, found.orElseThrow().cause().getMessage())
-        + REMEDY.formatted(group, me.log().lastIndex());
+        + REMEDY
+        + (found.get().canBeAccepted() ? ACCEPT.formatted(group, me.log().lastIndex()) : "");
   }
 }

@@ -23,8 +23,17 @@ import scala.jdk.javaapi.CollectionConverters;
  * <p>Harmless edits leave the hash as it is. Fields count by their place, an appended field counts
  * only once it is not null, zero or empty, and a class's name counts only where the declared type
  * leaves a choice.
+ *
+ * <p>The lower half of a hash is only the sum of the plain values. It survives a serializer that
+ * gives them back in other classes or in another order.
  */
 final class Fingerprint {
+  /** The bits of a hash that may be compared: all, the sum of the plain values, or none. */
+  static final long ALL_BITS = -1;
+
+  static final long SUM_BITS = 0xFFFF_FFFFL;
+  static final long NO_BITS = 0;
+
   /** A cycle ends here too. */
   private static final int DEEPEST = 200;
 
@@ -37,6 +46,8 @@ final class Fingerprint {
   private String field = "the state";
   private int depth;
   private long values;
+  private long sumOfValues;
+  private Optional<String> gap = Optional.empty();
 
   private Fingerprint(boolean ordered, Optional<SortedMap<String, Long>> byField) {
     this.ordered = ordered;
@@ -60,13 +71,34 @@ final class Fingerprint {
     return sums;
   }
 
-  /** Empty if the value has a cycle, or is nested too deeply. */
+  /** The bits in which the hash of a copy will follow that of its original. */
+  static long bitsInCommon(OptionalLong original, OptionalLong copy) {
+    if (original.equals(copy)) {
+      return ALL_BITS;
+    }
+    return original.isPresent() && agree(original.getAsLong(), copy, SUM_BITS) ? SUM_BITS : NO_BITS;
+  }
+
+  static boolean agree(long one, OptionalLong other, long bits) {
+    return other.isPresent() && ((one ^ other.getAsLong()) & bits) == 0;
+  }
+
+  /** Empty if the value has a cycle, is nested too deeply, or throws when it is read. */
   OptionalLong of(Object value, Type declared) {
     try {
-      return OptionalLong.of(hash(value, declared));
+      long hash = hash(value, declared);
+      return OptionalLong.of((hash & ~SUM_BITS) | (sumOfValues & SUM_BITS));
     } catch (TooDeep e) {
-      return OptionalLong.empty();
+      gap = Optional.of("has a cycle or is nested too deeply (mark a parent as transient)");
+    } catch (RuntimeException | LinkageError | StackOverflowError e) {
+      gap = Optional.of("throws " + e + " when " + field + " is read");
     }
+    return OptionalLong.empty();
+  }
+
+  /** Says why the hash does not cover all of the value. */
+  Optional<String> gap() {
+    return gap;
   }
 
   /** How many values it has read. */
@@ -82,13 +114,17 @@ final class Fingerprint {
     Shape shape = Shape.of(value.getClass());
     if (shape.isPlain()) {
       long hash = mix(shape.plain(value));
+      sumOfValues += hash;
       byField.ifPresent(sums -> sums.merge(field, hash, Long::sum));
       return hash;
     }
     if (++depth > DEEPEST) {
       throw new TooDeep();
     }
-    long hash = shape.isContainer() ? container(value, declared) : object(value, declared, shape);
+    long hash =
+        shape.isContainer()
+            ? container(shape.contents(value), declared)
+            : object(value, declared, shape);
     depth--;
     return hash;
   }
@@ -126,6 +162,12 @@ final class Fingerprint {
   }
 
   private long object(Object value, Type declared, Shape shape) {
+    if (!shape.isWhole() && gap.isEmpty()) {
+      gap =
+          Optional.of(
+              "has a %s in %s, which hides its fields"
+                  .formatted(value.getClass().getName(), field));
+    }
     String outer = field;
     long sum = raw(declared) == value.getClass() ? 1 : mix(shape.nameHash());
     long place = 0;

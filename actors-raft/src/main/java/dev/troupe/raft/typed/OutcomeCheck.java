@@ -17,6 +17,22 @@ final class OutcomeCheck {
   private Iterator<Outcomes.Command> rest;
   private Optional<String> suspect = Optional.empty();
 
+  private long bits;
+
+  /** Compares only these bits of the state's hash, until all of them have agreed once. */
+  OutcomeCheck(long bits) {
+    this.bits = bits;
+  }
+
+  long bits() {
+    return bits;
+  }
+
+  /** The log follows this member's own state from here on. */
+  void compareAllBits() {
+    bits = Fingerprint.ALL_BITS;
+  }
+
   void begin(Outcomes recorded) {
     batch = Optional.of(recorded);
     rest = recorded.commands().iterator();
@@ -58,7 +74,13 @@ final class OutcomeCheck {
     }
     String names = String.join(" or ", uncheckedCommands);
     uncheckedCommands.clear();
-    if (recorded.equals(ownState.get())) {
+    OptionalLong own = ownState.get();
+    if (recorded.equals(own)) {
+      compareAllBits();
+      return Optional.empty();
+    } else if (bits == Fingerprint.NO_BITS) {
+      return first;
+    } else if (Fingerprint.agree(recorded.getAsLong(), own, bits)) {
       return Optional.empty();
     }
     String other =

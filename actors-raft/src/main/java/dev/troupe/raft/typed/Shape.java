@@ -1,8 +1,6 @@
 package dev.troupe.raft.typed;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -11,7 +9,6 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAccessor;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Date;
@@ -35,8 +32,15 @@ final class Shape {
   /** The JDK's classes whose text is their whole value. */
   private static final Pattern PRINTED =
       Pattern.compile(
-          "java\\.(time\\..*|lang\\.Character|net\\.URI"
-              + "|util\\.(BitSet|Currency|Locale|Optional\\w+))");
+          "java\\.(time\\..*|lang\\.(Character|Class)|net\\.UR[IL]|io\\.File"
+              + "|util\\.(BitSet|Currency|Locale|Optional\\w+|regex\\.Pattern"
+              + "|concurrent\\.atomic\\.Atomic(Boolean|IntegerArray|LongArray)))");
+
+  /** Guava's collections that are none of the JDK's, and their methods that show them as maps. */
+  private static final Map<String, String> AS_MAP =
+      Map.of(
+          "com.google.common.collect.Multimap", "asMap",
+          "com.google.common.collect.Table", "rowMap");
 
   private static final ClassValue<Shape> SHAPES =
       new ClassValue<>() {
@@ -47,10 +51,11 @@ final class Shape {
       };
 
   private final ToLongFunction<Object> plain; // null for the other two kinds
+  private final UnaryOperator<Object> view; // null unless its contents stand for it
   private final boolean container;
   private final boolean product;
   private final int nameHash;
-  private final List<Part> fields;
+  private final Fields fields;
 
   private Shape(Class<?> type) {
     container =
@@ -65,8 +70,9 @@ final class Shape {
             || (Iterable.class.isAssignableFrom(type) && type.getName().startsWith("io.vavr."));
     plain = plainOf(type);
     product = Product.class.isAssignableFrom(type);
-    nameHash = type.getSimpleName().hashCode();
-    fields = plain != null || container || product ? List.of() : fieldsOf(type);
+    view = viewOf(type);
+    nameHash = type.isHidden() ? 0 : type.getSimpleName().hashCode(); // each JVM numbers lambdas
+    fields = plain != null || isContainer() || product ? Fields.NONE : Fields.of(type);
   }
 
   static Shape of(Class<?> type) {
@@ -83,7 +89,17 @@ final class Shape {
   }
 
   boolean isContainer() {
-    return container;
+    return container || view != null;
+  }
+
+  /** Gives a container as a map, an array, an option, or something to iterate. */
+  Object contents(Object value) {
+    return view == null ? value : view.apply(value);
+  }
+
+  /** Whether its parts are all that a value holds. */
+  boolean isWhole() {
+    return fields.whole();
   }
 
   int nameHash() {
@@ -92,7 +108,7 @@ final class Shape {
 
   List<Part> parts(Object value) {
     if (!product) {
-      return fields;
+      return fields.parts();
     }
     Product scala = (Product) value; // its fields include those of lazy values
     return IntStream.range(0, scala.productArity())
@@ -103,6 +119,37 @@ final class Shape {
                     Object.class,
                     same -> scala.productElement(at)))
         .toList();
+  }
+
+  private static UnaryOperator<Object> viewOf(Class<?> type) {
+    if (Map.Entry.class.isAssignableFrom(type) && type.getClassLoader() == null) {
+      return value ->
+          new Object[] {((Map.Entry<?, ?>) value).getKey(), ((Map.Entry<?, ?>) value).getValue()};
+    }
+    return supertypes(type)
+        .flatMap(
+            kind ->
+                AS_MAP.containsKey(kind.getName())
+                    ? Stream.of(kind.getMethods())
+                        .filter(method -> method.getName().equals(AS_MAP.get(kind.getName())))
+                    : Stream.empty())
+        .findFirst()
+        .<UnaryOperator<Object>>map(method -> value -> invoke(method, value))
+        .orElse(null);
+  }
+
+  private static Stream<Class<?>> supertypes(Class<?> type) {
+    Stream<Class<?>> direct =
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+    return Stream.concat(Stream.of(type), direct.flatMap(Shape::supertypes));
+  }
+
+  private static Object invoke(Method method, Object value) {
+    try {
+      return method.invoke(value);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private static ToLongFunction<Object> plainOf(Class<?> type) {
@@ -138,15 +185,10 @@ final class Shape {
   /** Its fields change as a message is printed or hashed. */
   private static ToLongFunction<Object> protobufOf(Class<?> type) {
     for (Method method : type.getMethods()) {
+      String owner = method.getDeclaringClass().getName();
       if (method.getName().equals("toByteArray")
-          && method.getDeclaringClass().getName().endsWith("MessageLite")) {
-        return value -> {
-          try {
-            return bytes((byte[]) method.invoke(value));
-          } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-          }
-        };
+          && (owner.endsWith("MessageLite") || owner.matches(".*protobuf.*\\.ByteString"))) {
+        return value -> bytes((byte[]) invoke(method, value));
       }
     }
     return null;
@@ -185,34 +227,5 @@ final class Shape {
     double value = number.doubleValue();
     boolean whole = value == (double) number.longValue();
     return whole ? number.longValue() : Double.doubleToLongBits(value);
-  }
-
-  /** Leaves out caches, and what a module such as the JDK's does not open. */
-  private static List<Part> fieldsOf(Class<?> type) {
-    List<Part> parts = new ArrayList<>();
-    if (type.getSuperclass() != null) {
-      parts.addAll(fieldsOf(type.getSuperclass()));
-    }
-    for (Field field : type.getDeclaredFields()) {
-      boolean skipped =
-          Modifier.isStatic(field.getModifiers())
-              || Modifier.isTransient(field.getModifiers())
-              || field.isSynthetic()
-              || Stream.of(field.getAnnotations())
-                  .anyMatch(it -> it.annotationType().getSimpleName().equals("JsonIgnore"));
-      if (!skipped && type.getClassLoader() != null && field.trySetAccessible()) {
-        String name = type.getSimpleName() + "." + field.getName();
-        parts.add(new Part(name, field.getGenericType(), owner -> read(field, owner)));
-      }
-    }
-    return List.copyOf(parts);
-  }
-
-  private static Object read(Field field, Object owner) {
-    try {
-      return field.get(owner);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

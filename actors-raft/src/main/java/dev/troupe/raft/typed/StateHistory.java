@@ -21,7 +21,8 @@ final class StateHistory<S> {
   /** A position counts the commands since this history began. */
   private record Serialized(long position, byte[] bytes) {}
 
-  private record Checked<S>(long position, S state, OptionalLong fingerprint) {}
+  private record Checked<S>(
+      long position, S state, OptionalLong fingerprint, Optional<String> gap) {}
 
   private final Codec codec;
   private final Class<?> declared;
@@ -79,12 +80,23 @@ final class StateHistory<S> {
     if (!isChecked()) {
       long start = System.nanoTime();
       Fingerprint reading = Fingerprint.ofState();
-      checked = Optional.of(new Checked<>(position(), state, reading.of(state, declared)));
+      OptionalLong hash = reading.of(state, declared);
+      checked = Optional.of(new Checked<>(position(), state, hash, reading.gap()));
       large = reading.values() > ALWAYS_READ;
       long end = System.nanoTime();
       nextReading = end + PAUSE_PER_READING * (end - start);
     }
     return checked.orElseThrow().fingerprint();
+  }
+
+  /** Safe for any thread. */
+  OptionalLong fingerprintOf(Object other) {
+    return Fingerprint.ofState().of(other, declared);
+  }
+
+  /** Says why the last fingerprint does not cover all of the state. */
+  Optional<String> gap() {
+    return checked.flatMap(Checked::gap);
   }
 
   boolean affordsFingerprint() {
@@ -112,6 +124,7 @@ final class StateHistory<S> {
       S atCommit = rerun(read(base), base.position(), committed);
       if (committed > base.position()) { // so that the next repair has less to run
         TypedSnapshot.faithfulBytes(codec, atCommit)
+            .filter(bytes -> fingerprintOf(codec.read(bytes)).equals(fingerprintOf(atCommit)))
             .ifPresent(bytes -> rebase(new Serialized(committed, bytes)));
       }
       state = rerun(atCommit, committed, position());
@@ -123,8 +136,8 @@ final class StateHistory<S> {
   private boolean isIntact(Checked<S> earlier) {
     return earlier.position() >= base.position()
         && earlier.position() <= position()
-        && earlier.fingerprint().isPresent()
-        && earlier.fingerprint().equals(Fingerprint.ofState().of(earlier.state(), declared));
+        && earlier.gap().isEmpty()
+        && earlier.fingerprint().equals(fingerprintOf(earlier.state()));
   }
 
   private S rerun(S from, long first, long last) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.SortedMap;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,12 +31,12 @@ final class TypedMachine<S> implements SpeculativeMachine {
   private final Queue<Ahead> ahead = new ArrayDeque<>();
   private final List<Outcomes.Command> batch = new ArrayList<>();
   private StateHistory<S> history;
-  private OutcomeCheck check = new OutcomeCheck();
+  private OutcomeCheck check = new OutcomeCheck(Fingerprint.ALL_BITS);
   private long speculatedTo;
   private boolean cutShort;
   private boolean unchecked;
   private boolean acceptsChanges;
-  private boolean warnedOfCycle;
+  private boolean warnedOfGap;
   private boolean wantsSnapshot;
   private long snapshotIndex;
   private volatile Optional<String> snapshotFailure = Optional.empty();
@@ -102,16 +103,20 @@ final class TypedMachine<S> implements SpeculativeMachine {
     speculatedTo = Math.max(speculatedTo, index);
     unchecked = !history.affordsFingerprint();
     OptionalLong state = unchecked ? OptionalLong.empty() : history.fingerprint();
-    if (!unchecked && state.isEmpty() && !warnedOfCycle) {
-      warnedOfCycle = true;
-      LOG.warn(
-          "{}: the state has a cycle or is nested too deeply, so only commands and replies are"
-              + " compared after an edit; mark references back to a parent as transient",
-          behavior.group());
-    }
+    history.gap().ifPresent(this::warnOfGap);
     byte[] bytes = new Outcomes(batch, state).toBytes();
     batch.clear();
     return bytes;
+  }
+
+  private void warnOfGap(String gap) {
+    if (!warnedOfGap) {
+      warnedOfGap = true;
+      LOG.warn(
+          "{}: the state {}, so an edit of the code may change it unnoticed",
+          behavior.group(),
+          gap);
+    }
   }
 
   @Override
@@ -143,6 +148,8 @@ final class TypedMachine<S> implements SpeculativeMachine {
     if (index > speculatedTo) {
       check.begin(Outcomes.of(outcomes));
       endBatchIfWhole(index);
+    } else if (Outcomes.of(outcomes).state().isPresent()) {
+      check.compareAllBits();
     }
     cutShort = false;
   }
@@ -151,7 +158,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
   @Override
   public void newLeader(long timeMillis) {
     cutShort |= check.isUnderWay();
-    check = new OutcomeCheck();
+    check = new OutcomeCheck(check.bits());
   }
 
   @Override
@@ -304,24 +311,31 @@ final class TypedMachine<S> implements SpeculativeMachine {
     try {
       byte[] bytes = codec.write(state);
       SortedMap<String, Long> sums = Fingerprint.byField(state);
+      OptionalLong hash = of.fingerprint();
+      long bits = check.bits();
+      ToLongFunction<Object> bitsOf =
+          copy -> bits & Fingerprint.bitsInCommon(hash, of.fingerprintOf(copy));
       return out -> {
         try {
-          TypedSnapshot.verified(codec, state, sums, bytes).writeTo(new DataOutputStream(out));
+          TypedSnapshot.verified(codec, state, sums, bytes, bitsOf)
+              .writeTo(new DataOutputStream(out));
           of.offer(position, bytes);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
           throw failed(e);
         }
       };
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
       return out -> {
         throw failed(e);
       };
     }
   }
 
-  private IOException failed(IllegalArgumentException cause) {
-    snapshotFailure = Optional.of(cause.getMessage());
-    return new IOException(cause.getMessage(), cause);
+  private IOException failed(Throwable cause) {
+    String why =
+        cause instanceof Error ? "the state's serializer fails with " + cause : cause.getMessage();
+    snapshotFailure = Optional.of(why);
+    return new IOException(why, cause);
   }
 
   @Override
@@ -330,11 +344,17 @@ final class TypedMachine<S> implements SpeculativeMachine {
     speculatedTo = 0;
     ahead.clear();
     cutShort = false;
-    check = new OutcomeCheck();
+    check = new OutcomeCheck(snapshot.bits());
+    if (snapshot.bits() == Fingerprint.NO_BITS) {
+      warnOfGap("comes back from its serializer with other values in its fields");
+    }
     try {
       history = historyFrom(snapshot.state());
     } catch (IllegalArgumentException | LinkageError e) {
-      throw new Diverged("this version cannot read the snapshot's state: " + e.getMessage(), e);
+      throw new Diverged(
+          "this version cannot read the snapshot's state (give its serializer a migration): "
+              + e.getMessage(),
+          e);
     }
     snapshot.difference(behavior, codec, state()).ifPresent(why -> diverge(why, null));
   }

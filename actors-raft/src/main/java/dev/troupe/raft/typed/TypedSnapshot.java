@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.slf4j.LoggerFactory;
 
 /**
  * A serialized state with the {@linkplain Fingerprint#byField sums of its fields}. They show when a
@@ -23,23 +25,34 @@ final class TypedSnapshot {
   private final List<String> commands;
   private final String manifest;
   private final SortedMap<String, Long> sums;
+  private final long bits;
   private final byte[] state;
 
   private TypedSnapshot(
-      List<String> commands, String manifest, SortedMap<String, Long> sums, byte[] state) {
+      List<String> commands,
+      String manifest,
+      SortedMap<String, Long> sums,
+      long bits,
+      byte[] state) {
     this.commands = commands;
     this.manifest = manifest;
     this.sums = sums;
+    this.bits = bits;
     this.state = state;
   }
 
   /**
    * Reads the bytes back, because a snapshot takes the place of the log.
    *
+   * @param bitsOf gives the {@link #bits} for the copy
    * @throws IllegalArgumentException if they do not give the state again
    */
   static TypedSnapshot verified(
-      Codec codec, Object state, SortedMap<String, Long> sums, byte[] bytes) {
+      Codec codec,
+      Object state,
+      SortedMap<String, Long> sums,
+      byte[] bytes,
+      ToLongFunction<Object> bitsOf) {
     Object copy = codec.read(bytes);
     SortedMap<String, Long> ofCopy = Fingerprint.byField(copy);
     List<String> lost = lost(sums, ofCopy);
@@ -48,22 +61,43 @@ final class TypedSnapshot {
           "the state's serializer drops or alters %s; mend it, or mark a cache as transient"
               .formatted(String.join(", ", lost)));
     }
-    return new TypedSnapshot(List.of(), codec.manifest(copy), ofCopy, bytes);
+    return new TypedSnapshot(
+        List.of(), codec.manifest(copy), ofCopy, bitsOf.applyAsLong(copy), bytes);
   }
 
   /** Empty if the state does not survive its serializer, which the next snapshot reports. */
   static Optional<byte[]> faithfulBytes(Codec codec, Object state) {
     try {
+      SortedMap<String, Long> sums = Fingerprint.byField(state);
       return Optional.of(
-          verified(codec, state, Fingerprint.byField(state), codec.write(state)).state);
-    } catch (IllegalArgumentException e) {
+          verified(codec, state, sums, codec.write(state), copy -> Fingerprint.ALL_BITS).state);
+    } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
       return Optional.empty();
     }
   }
 
-  /** A field may have another name by now, so any field with its sum will do. */
+  /** A field may have another name by now, so a new field with its sum will do, for one. */
   private static List<String> lost(SortedMap<String, Long> before, SortedMap<String, Long> after) {
-    return before.keySet().stream().filter(it -> !after.containsValue(before.get(it))).toList();
+    List<Long> ofNewFields = new ArrayList<>();
+    after.forEach(
+        (field, sum) -> {
+          if (!before.containsKey(field)) {
+            ofNewFields.add(sum);
+          }
+        });
+    List<String> lost = new ArrayList<>();
+    before.forEach(
+        (field, sum) -> {
+          if (!sum.equals(after.get(field)) && !ofNewFields.remove(sum)) {
+            lost.add(field);
+          }
+        });
+    return lost;
+  }
+
+  /** The bits of the log's fingerprints that a state from this snapshot can be held to. */
+  long bits() {
+    return bits;
   }
 
   byte[] state() {
@@ -79,6 +113,10 @@ final class TypedSnapshot {
                   + " give its serializer a migration)")
               .formatted(String.join(", ", lost)));
     }
+    if (!lost.isEmpty()) {
+      LoggerFactory.getLogger(TypedSnapshot.class)
+          .warn("{}: the migration of the snapshot drops or alters {}", behavior.group(), lost);
+    }
     return commands.stream()
         .filter(command -> !behavior.handles(command) && !codec.migrates(command))
         .findFirst()
@@ -88,6 +126,7 @@ final class TypedSnapshot {
   void writeTo(DataOutputStream out) throws IOException {
     out.writeByte(WITH_SUMS);
     out.writeUTF(manifest);
+    out.writeLong(bits);
     out.writeInt(sums.size());
     for (var sum : sums.entrySet()) {
       out.writeUTF(sum.getKey());
@@ -102,6 +141,7 @@ final class TypedSnapshot {
       throw new Diverged("a later version of Troupe has written its snapshot", null);
     }
     String manifest = format == WITH_SUMS ? in.readUTF() : "";
+    long bits = format == WITH_SUMS ? in.readLong() : Fingerprint.ALL_BITS;
     List<String> commands = new ArrayList<>();
     SortedMap<String, Long> sums = new TreeMap<>();
     for (int left = in.readInt(); left > 0; left--) {
@@ -111,6 +151,6 @@ final class TypedSnapshot {
         commands.add(in.readUTF());
       }
     }
-    return new TypedSnapshot(commands, manifest, sums, in.readAllBytes());
+    return new TypedSnapshot(commands, manifest, sums, bits, in.readAllBytes());
   }
 }

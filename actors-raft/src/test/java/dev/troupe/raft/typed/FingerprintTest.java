@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,6 +19,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +63,7 @@ class FingerprintTest {
             Optional.of(true),
             Map.of("k", Set.of('c')),
             new Account(8, 9));
-    assertThat(of(values)).isEqualTo(-4198432606906093527L);
+    assertThat(of(values)).isEqualTo(-4198432610145103175L);
   }
 
   @Test
@@ -92,6 +95,9 @@ class FingerprintTest {
                 Map.of("a", 0),
                 Map.of("a", 1, "b", 2),
                 Map.of("a", 2, "b", 1),
+                Map.entry("b", 1),
+                Map.entry("b", 2),
+                new AtomicBoolean(true),
                 scala.Option.apply(3),
                 new scala.Tuple2<>(3, 4),
                 new scala.Tuple2<>(4, 3)))
@@ -113,6 +119,41 @@ class FingerprintTest {
       second.get(keys.get(0)).remove(keys.get(random.nextInt(keys.size())));
       assertThat(of(second)).as("seed %s", seed).isNotEqualTo(of(first));
     }
+  }
+
+  @Test
+  void theNumberThatAJvmGivesALambdaDoesNotCount() {
+    IntSupplier one = () -> 1;
+    IntSupplier other = () -> 1;
+    assertThat(of(List.of(one))).isEqualTo(of(List.of(other)));
+  }
+
+  @Test
+  void aValueThatThrowsHasNoHash() {
+    List<Integer> view =
+        new AbstractList<>() {
+          @Override
+          public Integer get(int at) {
+            throw new IllegalStateException("closed");
+          }
+
+          @Override
+          public int size() {
+            return 1;
+          }
+        };
+    Fingerprint reading = Fingerprint.ofState();
+    assertThat(reading.of(view, List.class)).isEmpty();
+    assertThat(reading.gap().orElseThrow()).contains("closed");
+  }
+
+  @Test
+  void aClassThatHidesItsFieldsIsNamed() {
+    Fingerprint reading = Fingerprint.ofState();
+    assertThat(reading.of(List.of(new Account(1, 2), new Node()), List.class)).isPresent();
+    assertThat(reading.gap()).isEmpty();
+    assertThat(reading.of(List.of(new Random(1)), List.class)).isPresent();
+    assertThat(reading.gap().orElseThrow()).contains("java.util.Random");
   }
 
   @Test

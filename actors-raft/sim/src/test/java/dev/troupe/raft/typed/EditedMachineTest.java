@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.SpeculativeMachine.Diverged;
@@ -17,8 +18,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Calendar;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.junit.jupiter.api.AfterAll;
@@ -54,6 +57,21 @@ class EditedMachineTest {
 
   record Cached(long count, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) long hidden)
       implements Banks.Json {}
+
+  /** Jackson reads a set that stands in the tags as a list. */
+  record Tags(long count, Object tags) implements Banks.Json {}
+
+  record Due(Calendar day) implements Banks.Json {}
+
+  static final class Bean implements Banks.Json {
+    long count;
+    private long doubled;
+
+    @JsonIgnore
+    public long getDoubled() {
+      return doubled;
+    }
+  }
 
   private record Logged(boolean outcomes, byte[] bytes) {}
 
@@ -169,6 +187,107 @@ class EditedMachineTest {
   }
 
   @Test
+  void aDroppedFieldIsNoticedThoughAnotherHasItsValue() {
+    var machine =
+        machine(
+            RaftBehavior.of("cached", new Cached(0, 0))
+                .onCommand(Add.class, (state, it) -> RaftEffect.of(new Cached(3, it.amount()), 0L)),
+            CODEC);
+    commit(machine, new Add(3));
+    assertThatThrownBy(() -> snapshot(machine)).hasMessageContaining("alters Cached.hidden");
+  }
+
+  @Test
+  void aCacheWithAnIgnoredGetterIsNoPartOfTheState() throws IOException {
+    var behavior =
+        RaftBehavior.of("bean", new Bean())
+            .onCommand(
+                Add.class,
+                (bean, it) -> {
+                  bean.count += it.amount();
+                  bean.doubled = 2 * bean.count;
+                  return RaftEffect.of(bean, bean.count);
+                });
+    var machine = machine(behavior, CODEC);
+    commit(machine, new Add(3));
+    machine.restore(new ByteArrayInputStream(snapshot(machine)));
+    assertThat(machine.state().count).isEqualTo(3);
+  }
+
+  @Test
+  void aStateThatComesBackInOtherClassesGoesOnAndStillNoticesAnEdit() throws IOException {
+    var leader = machine(tags(0), CODEC);
+    commit(leader, new Add(1));
+    byte[] first = snapshot(leader);
+    int behind = log.size();
+    commit(leader, new Add(2));
+
+    var follower = machine(tags(0), CODEC);
+    follower.restore(new ByteArrayInputStream(first));
+    apply(follower, behind);
+    var edited = machine(tags(1), CODEC);
+    edited.restore(new ByteArrayInputStream(first));
+    assertThatThrownBy(() -> apply(edited, behind)).hasMessageContaining("another state");
+
+    int later = log.size();
+    commit(leader, new Add(4));
+    follower.restore(new ByteArrayInputStream(snapshot(follower)));
+    apply(follower, later);
+    assertThat(follower.state().count()).isEqualTo(7);
+  }
+
+  private static RaftBehavior<Tags> tags(long fee) {
+    return RaftBehavior.of("tags", new Tags(0, null))
+        .onCommand(
+            Add.class,
+            (state, it) -> {
+              Object tags = state.tags() == null ? Set.of("a", "b") : state.tags();
+              return RaftEffect.of(new Tags(state.count() + it.amount() - fee, tags), 0L);
+            });
+  }
+
+  @Test
+  void aChangeInsideAClassOfTheJdkIsUndoneToo() {
+    var behavior =
+        RaftBehavior.of("due", new Due(new Calendar.Builder().setInstant(0).build()))
+            .onCommand(
+                Add.class,
+                (due, it) -> {
+                  due.day().add(Calendar.SECOND, 1);
+                  return RaftEffect.of(due, 1 / it.amount());
+                });
+    var leader = machine(behavior, CODEC);
+    commit(leader, new Add(1));
+    commit(leader, new Add(0));
+    assertThat(leader.state().day().getTimeInMillis()).isEqualTo(1_000);
+  }
+
+  @Test
+  void aSerializerThatOverflowsTheStackFailsOnlyTheSnapshot() {
+    Codec overflowing =
+        new Codec() {
+          @Override
+          public byte[] write(Object value) {
+            throw new StackOverflowError();
+          }
+
+          @Override
+          public Object read(byte[] bytes) {
+            return CODEC.read(bytes);
+          }
+
+          @Override
+          public String manifest(Object value) {
+            return CODEC.manifest(value);
+          }
+        };
+    var machine = new TypedMachine<>(Counter.OLD, overflowing, CODEC.write(0L));
+    assertThatThrownBy(() -> snapshot(machine))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("serializer fails with java.lang.StackOverflowError");
+  }
+
+  @Test
   void aChangeInPlaceIsUndoneWithItsCommand() throws IOException {
     var behavior =
         RaftBehavior.of("list", new ArrayList<Long>())
@@ -250,11 +369,12 @@ class EditedMachineTest {
     assertThat(CODEC.read(Tagged.body(machine.query(frame(Get.INSTANCE))))).isEqualTo(7L);
     commit(machine, new Add(2));
     assertThat(HexFormat.of().formatHex(log.get(0).bytes()))
-        .isEqualTo("02558da6f3e4aa5c959796f05ab127fa66");
+        .isEqualTo("02558da6f3e4aa5c95eacca925b127fa66");
     assertThat(HexFormat.of().formatHex(snapshot(machine)))
         .isEqualTo(
             "02"
                 + "0003313820"
+                + "ffffffffffffffff"
                 + "00000001"
                 + "0009746865207374617465"
                 + "558da6f3e4aa5c95"
