@@ -37,7 +37,8 @@ final class Losses {
     for (Change change : verdict.due().byLock.values()) {
       if (!matters(lost, change)) {
         continue;
-      } else if (verdict.loses(change.after().block)) {
+      }
+      if (verdict.loses(change.after().block)) {
         changes.add(describe(lost, change));
         generations.put(change.after().number(), change.after().generation);
       } else {
