@@ -86,21 +86,23 @@ public final class RaftRef {
    */
   public CompletionStage<Void> snapshot(Duration timeout) {
     return this.<Long>send(Call.Kind.WRITE, Control.TAKE_SNAPSHOT.frame(""), timeout)
-        .thenCompose(index -> awaitSnapshot(index, timeout));
+        .thenCompose(index -> awaitSnapshot(index, timeout))
+        .thenApply(taken -> null);
   }
 
-  private CompletionStage<Void> awaitSnapshot(long index, Duration left) {
+  /** Gives true, because {@code Patterns.after} never completes with null. */
+  private CompletionStage<Boolean> awaitSnapshot(long index, Duration left) {
     if (left.isNegative()) {
       return CompletableFuture.failedFuture(
           new RaftRequestException(Outcome.UNKNOWN, "the snapshot is not on disk yet", null));
     }
-    Callable<CompletionStage<Void>> again = () -> awaitSnapshot(index, left.minus(LOOK_AGAIN));
+    Callable<CompletionStage<Boolean>> again = () -> awaitSnapshot(index, left.minus(LOOK_AGAIN));
     return this.<Boolean>send(
             Call.Kind.READ, Control.HAS_SNAPSHOT.frame(Long.toString(index)), left.plus(LOOK_AGAIN))
         .thenCompose(
             taken ->
                 taken
-                    ? CompletableFuture.completedFuture(null)
+                    ? CompletableFuture.completedFuture(true)
                     : Patterns.after(LOOK_AGAIN, system, again));
   }
 

@@ -49,6 +49,17 @@ class RaftRefTest {
     }
   }
 
+  private record Outdated() implements Serializable {
+    private static volatile boolean edited;
+
+    private Object readResolve() throws InvalidObjectException {
+      if (edited) {
+        throw new InvalidObjectException("outdated");
+      }
+      return this;
+    }
+  }
+
   private final Sim sim =
       Sim.seeded(
           1, SimSettings.defaults().withNodeConfig(SimulatedMember.SETTINGS + Counter.CONFIG));
@@ -259,6 +270,21 @@ class RaftRefTest {
     restartAll(behavior);
     assertThat(ask("n3", Get.INSTANCE)).isEqualTo(1);
     assertThat(diverged).isEmpty();
+  }
+
+  @Test
+  void anUnreadableSnapshotNamesOnlyRemediesThatHelp() {
+    var behavior =
+        RaftBehavior.<Object>of("any", "")
+            .onCommand(Add.class, (state, add) -> RaftEffect.of(new Outdated(), 0L));
+    Outdated.edited = false;
+    start(behavior);
+    assertThat(ask("n1", new Add(1))).isZero();
+    sim.await(refs.get("n1").snapshot(LIMIT), LIMIT);
+    Outdated.edited = true;
+    restartAll(behavior);
+    fails(new Add(1), Outcome.UNAVAILABLE, "give its serializer a migration");
+    assertThatThrownBy(() -> ask("n1", new Add(1))).hasMessageNotContaining("accept-changes");
   }
 
   @Test
