@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.TextTable;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.mount.FuseMount;
 import dev.troupe.frangipani.mount.MountPoint;
@@ -115,6 +116,10 @@ public final class MountProcess {
   }
 
   static void log(String line) {
-    System.err.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line);
+    System.err.println(logLine(line));
+  }
+
+  static String logLine(String text) {
+    return Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + TextTable.encodable(text);
   }
 }
