@@ -241,7 +241,7 @@ final class Transaction {
       throw Reason.READ_ONLY.at(subject);
     }
     OpenFile open = new OpenFile(mount, mount.nextHandle(), path, file, flags);
-    throughOpenFile = true;
+    throughOpenFile = open.writes;
     onCommit(() -> mount.add(open));
     return open;
   }
@@ -285,7 +285,7 @@ final class Transaction {
       }
       writer().unwritten.onCommit(edited, reliesOnAllRead ? needs : List.of());
       if (!throughOpenFile) {
-        writer().writeBack.requestSoon(); // no close will follow
+        writer().writeBack.requestSoon(); // no writer will close it
       }
     }
     long version = version();

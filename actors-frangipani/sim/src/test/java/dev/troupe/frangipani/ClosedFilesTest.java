@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,16 @@ class ClosedFilesTest {
       kernel.await(vfs -> vfs.flush(file, 1));
       assertThat(sim.now().minus(before)).isLessThan(BEHIND);
       assertThat(read("w2", "/f")).isEqualTo("text");
+    }
+
+    @Test
+    void aFileThatWasCreatedForReadingIsWrittenToo() {
+      Set<OpenFlag> flags = Set.of(OpenFlag.CREATE_NEW, OpenFlag.READ);
+      on("w1", fs -> fs.open("/done", flags, 0644).thenCompose(fs::close));
+      sim.runFor(BEHIND.multipliedBy(2));
+      sim.node("w1").crash();
+
+      assertThat(names("w2", "/")).containsExactly("done");
     }
   }
 
