@@ -5,6 +5,7 @@ import dev.troupe.frangipani.ReclaimRules.Verdict;
 import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.rescue.LostChange;
 import dev.troupe.frangipani.rescue.Rescue;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,10 +20,15 @@ import java.util.TreeMap;
  * loss is told by itself.
  */
 final class Losses {
+  /** Beyond so many bytes, the lost pages of mappings are saved in several parts. */
+  private static final long MOST_PAGE_BYTES = 16 << 20;
+
   final KnownPaths paths;
   final Rescue rescue;
 
   private final Map<Long, Long> generations = new HashMap<>();
+  private final Map<Long, LostChange.Copy> pagesByLock = new HashMap<>();
+  private long pageBytes;
   private boolean any;
 
   Losses(KnownPaths paths, Rescue rescue) {
@@ -50,8 +56,35 @@ final class Losses {
     return !changes.isEmpty();
   }
 
+  /** The kernel has sent changed pages of a mapping, which came too late. */
+  void onPagesLost(Inode file, long position, ByteBuffer pages) {
+    byte[] bytes = new byte[pages.remaining()];
+    pages.get(pages.position(), bytes);
+    pagesByLock
+        .computeIfAbsent(file.block, lock -> copyOf(file, new TreeMap<>(), false))
+        .pages()
+        .put(position, bytes);
+    any = true;
+    pageBytes += bytes.length;
+    if (pageBytes > MOST_PAGE_BYTES) {
+      List.copyOf(pagesByLock.keySet()).forEach(this::savePages);
+    }
+  }
+
+  /** When the kernel has no further pages of the file. */
+  void savePages(long lock) {
+    LostChange.Copy copy = pagesByLock.remove(lock);
+    if (copy != null) {
+      pageBytes = pagesByLock.isEmpty() ? 0 : pageBytes;
+      rescue.onLost(
+          List.of(
+              new LostChange(paths.pathOf(lock), "the changes in its mapping", Optional.of(copy))));
+    }
+  }
+
   /** The workstation ends with whatever this mount has not written. */
   void onStop(LiveMount last) {
+    List.copyOf(pagesByLock.keySet()).forEach(this::savePages);
     rescue.onStop(
         last.unwritten.running.then(last.unwritten.pending).byLock.values().stream()
             .filter(change -> matters(last, change))
@@ -78,7 +111,9 @@ final class Losses {
             && file.links > 0
             && (isNew || change.cutAt() != Changes.UNCUT || hasNewBlocks(mount, file));
     String what;
-    if (file.isFree() || file.links == 0) {
+    if (file.links == 0 && !(change.before() instanceof Inode old && old.links > 0)) {
+      what = "its new bytes after its deletion";
+    } else if (file.isFree() || file.links == 0) {
       what = "its deletion";
     } else if (isNew) {
       what = file.kind == FileKind.SYMLINK ? "the new link to " + file.target : "its creation";
@@ -105,7 +140,12 @@ final class Losses {
             });
     long stored = cache.storedLength(file.block);
     boolean isWhole = (long) pages.headMap(stored).size() * Blocks.SIZE >= stored;
-    return new LostChange.Copy(file.size, file.modified, pages, isWhole);
+    return copyOf(file, pages, isWhole);
+  }
+
+  private static LostChange.Copy copyOf(
+      Inode file, SortedMap<Long, byte[]> pages, boolean isWhole) {
+    return new LostChange.Copy(file.status(), file.xattrs.byName(), pages, isWhole);
   }
 
   /** True once. */

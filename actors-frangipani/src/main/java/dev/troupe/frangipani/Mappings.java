@@ -1,6 +1,7 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.lock.Mode;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -73,14 +74,17 @@ final class Mappings {
   }
 
   /** A page is written whole, so an outdated one would undo the writes of other workstations. */
-  Inode toWrite(Transaction tx, OpenFile open) {
-    Inode file = tx.inode(open, Mode.EXCLUSIVE);
-    Inode known = orphanedByLock.get(file.block);
-    if (known != null && !isUnchanged(known, file)) {
-      failed.addAll(writersByLock.getOrDefault(file.block, Set.of()));
+  Inode toWrite(Transaction tx, OpenFile open, long position, ByteBuffer pages) {
+    Inode known = orphanedByLock.get(Layout.inode(open.inode));
+    if (known != null
+        && known.generation == open.generation
+        && !(open.mount.equals(tx.writer())
+            && isUnchanged(known, tx.inode(open, Mode.EXCLUSIVE)))) {
+      failed.addAll(writersByLock.getOrDefault(known.block, Set.of()));
+      tx.writer().losses.onPagesLost(known, position, pages);
       throw loss(open);
     }
-    return file;
+    return tx.inode(open, Mode.EXCLUSIVE);
   }
 
   private static FrangipaniException loss(OpenFile open) {

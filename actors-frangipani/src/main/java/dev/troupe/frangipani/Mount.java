@@ -292,6 +292,11 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
         : Optional.empty();
   }
 
+  /** Whether Petal has left a request unanswered for a lease. */
+  final boolean isPetalSilent() {
+    return petal.unansweredTicks() > settings.lock().lease().dividedBy(settings.lock().tick());
+  }
+
   final long ticks() {
     return ticks;
   }

@@ -36,8 +36,7 @@ final class Reclaim implements Operation<Void> {
 
   /** Under a lease. While Petal is silent it holds no locks, for which others would wait. */
   void proceed(LiveMount mount) {
-    long patience = mount.settings.lock().lease().dividedBy(mount.settings.lock().tick());
-    if (mount.petal.unansweredTicks() > patience) {
+    if (mount.isPetalSilent()) {
       if (attempt != null) {
         attempt.interrupt();
       }

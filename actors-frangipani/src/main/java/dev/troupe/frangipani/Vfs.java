@@ -253,13 +253,14 @@ public final class Vfs {
   /** As {@link #write}, for a mapping. That never extends a file, whatever size the kernel has. */
   public VfsCall<Long> writePages(OpenFile file, long position, ByteBuffer source) {
     return run(
-        file.path,
-        tx -> {
-          Inode inode = kernel.mappings.toWrite(tx, file);
-          locks.onPagesWritten(tx, file, inode);
-          int count = (int) Math.max(0, Math.min(source.remaining(), inode.size - position));
-          return FileRules.write(tx, file, position, source.slice(source.position(), count));
-        });
+            file.path,
+            tx -> {
+              Inode inode = kernel.mappings.toWrite(tx, file, position, source);
+              locks.onPagesWritten(tx, file, inode);
+              int count = (int) Math.max(0, Math.min(source.remaining(), inode.size - position));
+              return FileRules.write(tx, file, position, source.slice(source.position(), count));
+            })
+        .outlastOutages(); // the kernel never sends a page again
   }
 
   private VfsCall<Void> pagesRecalled(long node) {
@@ -267,6 +268,9 @@ public final class Vfs {
         "recall",
         (mount, call) -> {
           kernel.mappings.onRecalled(node);
+          if (mount instanceof LiveMount live) {
+            live.losses.savePages(NodeId.lock(node));
+          }
           mount.clerk.onUnmapped(NodeId.lock(node));
           call.succeed(null);
         });

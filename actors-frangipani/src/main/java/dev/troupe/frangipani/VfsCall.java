@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.FrangipaniException.Reason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -18,6 +19,8 @@ public final class VfsCall<T> {
   private Predicate<T> repeats = result -> false;
   private Function<Mount, BooleanSupplier> wakeUp;
   private int busyRepeats;
+  private boolean outlastsOutages;
+  private int limitsSinceOutage;
   private BiConsumer<T, FrangipaniException> reply;
   private Mount mount;
   private Call<T> current;
@@ -47,6 +50,12 @@ public final class VfsCall<T> {
   /** After EBUSY the call runs again at the next tick, so many times. */
   VfsCall<T> repeatIfBusy(int times) {
     busyRepeats = times;
+    return this;
+  }
+
+  /** The call times out only after a whole time limit in which the cluster has answered. */
+  VfsCall<T> outlastOutages() {
+    outlastsOutages = true;
     return this;
   }
 
@@ -96,6 +105,8 @@ public final class VfsCall<T> {
         && Errno.of(refusal) == Errno.EBUSY
         && busyRepeats-- > 0) {
       repeat(mount, mount.ticks(), () -> false);
+    } else if (outlastsOutages && mayBeOutage(failure)) {
+      submit(work);
     } else if (failure != null) {
       reply.accept(null, (FrangipaniException) failure);
     } else if (repeats.test(result)) {
@@ -105,6 +116,15 @@ public final class VfsCall<T> {
       kernel.onReplied();
     }
     return null;
+  }
+
+  private boolean mayBeOutage(Throwable failure) {
+    if (!(failure instanceof FrangipaniException late) || late.reason() != Reason.TIMED_OUT) {
+      return false;
+    }
+    limitsSinceOutage =
+        mount.problem().isPresent() || mount.isPetalSilent() ? 0 : limitsSinceOutage + 1;
+    return limitsSinceOutage < 2;
   }
 
   private void repeat(Mount last, long tick, BooleanSupplier sooner) {

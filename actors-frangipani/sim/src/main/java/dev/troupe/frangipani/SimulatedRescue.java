@@ -24,6 +24,11 @@ final class SimulatedRescue implements Rescue {
     if (!lost.isEmpty()) {
       world.watch.count("reclaims that lose changes");
     }
+    onLost(lost);
+  }
+
+  @Override
+  public void onLost(List<LostChange> lost) {
     saved.addAll(lost);
   }
 

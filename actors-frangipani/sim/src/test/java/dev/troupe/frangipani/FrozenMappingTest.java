@@ -3,7 +3,10 @@ package dev.troupe.frangipani;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.rescue.LostChange;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +50,22 @@ class FrozenMappingTest extends Scene {
     assertThat(errno(this::writePage)).isEqualTo(Errno.EIO);
     assertThat(errno(this::readPage)).isEqualTo(Errno.EIO);
     assertThat(read("w2", "/f")).isEqualTo("new");
+    kernel.await(vfs -> recalls.get(0));
+    assertThat(world.rescue.saved).extracting(LostChange::path).containsExactly("/f");
+    assertThat(world.rescue.saved.get(0).copy().orElseThrow().pages().get(0L))
+        .asString(UTF_8)
+        .isEqualTo("map");
+    assertThat(failure("w1", FrangipaniClient::sync)).isEqualTo(Reason.LEASE_LOST);
+  }
+
+  @Test
+  void thePageOutlastsAnOutageBeyondTheTimeLimit() {
+    world.filter = (from, message) -> !from.equals("w1");
+    sim.node("w1").resume();
+    sim.schedule(Duration.ofSeconds(13), () -> world.filter = (from, message) -> true);
+
+    assertThat(errno(this::writePage)).isNull();
+    assertThat(read("w2", "/f")).isEqualTo("map");
   }
 
   private VfsCall<Void> readPage(Vfs vfs) {

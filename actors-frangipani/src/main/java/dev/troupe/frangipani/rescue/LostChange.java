@@ -1,10 +1,12 @@
 package dev.troupe.frangipani.rescue;
 
-import java.time.Instant;
+import dev.troupe.frangipani.FileStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.util.ByteString;
 
 /**
  * A change of one file that does not reach the shared disk.
@@ -21,7 +23,11 @@ public record LostChange(List<String> names, String what, Optional<Copy> copy) {
    * @param pages by their offsets; all changed bytes are among them
    * @param isWhole false if unchanged bytes are missing, which the workstation had not cached
    */
-  public record Copy(long size, Instant modified, SortedMap<Long, byte[]> pages, boolean isWhole) {}
+  public record Copy(
+      FileStatus status,
+      Map<String, ByteString> xattrs,
+      SortedMap<Long, byte[]> pages,
+      boolean isWhole) {}
 
   public String path() {
     return "/" + String.join("/", names);

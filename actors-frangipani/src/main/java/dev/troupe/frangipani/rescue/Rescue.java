@@ -12,6 +12,9 @@ public interface Rescue {
   /** The workstation goes on after a lost lease, with the changes of so many files. No waiting. */
   default void onReclaimed(int kept, List<LostChange> lost) {}
 
+  /** More of a lost lease's changes have turned up, and cannot be kept. No waiting. */
+  default void onLost(List<LostChange> lost) {}
+
   /** The workstation has ended. This returns when all is saved, since the JVM may end next. */
   default void onStop(List<LostChange> unwritten) {}
 

@@ -69,6 +69,11 @@ public final class RescueFolder implements Rescue {
     log.accept(
         "the workstation had lost its lease, and goes on; changed paths kept: %s, lost: %s"
             .formatted(kept, lost.size()));
+    onLost(lost);
+  }
+
+  @Override
+  public void onLost(List<LostChange> lost) {
     if (!lost.isEmpty()) {
       unsaved.add(new Loss("another workstation has changed it or a related path", lost));
       blocking.execute(this::saveAll);
@@ -150,7 +155,10 @@ public final class RescueFolder implements Rescue {
     Path file = placeFor(folder, change.names(), number);
     try {
       write(file, copy);
-      return "; saved as " + file + (copy.isWhole() ? "" : ", with zeros for unchanged parts");
+      return "; saved as "
+          + file
+          + (copy.isWhole() ? "" : ", with zeros for unchanged parts")
+          + CopyAttributes.apply(file, copy);
     } catch (IOException e) {
       return "; saving it has failed: " + e;
     }
@@ -190,12 +198,12 @@ public final class RescueFolder implements Rescue {
           out.write(bytes, page.getKey() + bytes.position());
         }
       }
-      if (out.size() < copy.size()) {
-        out.write(ByteBuffer.allocate(1), copy.size() - 1);
+      if (out.size() < copy.status().size()) {
+        out.write(ByteBuffer.allocate(1), copy.status().size() - 1);
       }
       out.force(true);
     }
-    Files.setLastModifiedTime(file, FileTime.from(copy.modified()));
+    Files.setLastModifiedTime(file, FileTime.from(copy.status().modified()));
   }
 
   private static String host() {

@@ -3,6 +3,8 @@ package dev.troupe.frangipani.rescue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.FileKind;
+import dev.troupe.frangipani.FileStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,10 +25,14 @@ class RescueFolderTest {
 
   private static LostChange file(long offset, String text, long size, String... names) {
     var pages = new TreeMap<>(Map.of(offset, text.getBytes(UTF_8)));
+    Instant at = Instant.EPOCH;
+    FileStatus status = new FileStatus(1, 1, FileKind.FILE, 1, size, 04750, 0, 0, at, at, at, at);
+    Map<String, ByteString> xattrs =
+        Map.of("user.tag", ByteString.fromString("red"), "trusted.t", ByteString.emptyByteString());
     return new LostChange(
         List.of(names),
         "its new bytes",
-        Optional.of(new LostChange.Copy(size, Instant.EPOCH, pages, offset == 0)));
+        Optional.of(new LostChange.Copy(status, xattrs, pages, offset == 0)));
   }
 
   @Test
@@ -56,6 +63,22 @@ class RescueFolderTest {
 
     Files.move(saved, parent.resolve("dealt with"));
     assertThat(rescue.notice()).isEmpty();
+  }
+
+  @Test
+  void aCopyHasItsPermissionsAndAttributesOrItsLineNamesThem() throws IOException {
+    new RescueFolder(Runnable::run, parent.toString(), log::add)
+        .onLost(List.of(file(0, "text", 4, "f")));
+
+    Path copy;
+    try (Stream<Path> folders = Files.list(parent)) {
+      copy = folders.findAny().orElseThrow().resolve("files/f");
+    }
+    assertThat(Files.getAttribute(copy, "unix:mode")).isEqualTo(0100750);
+    assertThat(log.get(0)).contains("without its", "attribute trusted.t");
+    if (!log.get(0).contains("attribute user.tag")) { // not every disk has extended attributes
+      assertThat((byte[]) Files.getAttribute(copy, "user:tag")).asString(UTF_8).isEqualTo("red");
+    }
   }
 
   @Test
