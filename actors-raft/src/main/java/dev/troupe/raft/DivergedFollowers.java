@@ -3,7 +3,6 @@ package dev.troupe.raft;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
@@ -35,7 +34,7 @@ final class DivergedFollowers {
   private final LeadershipTransfer transfer;
   private final BooleanSupplier drained;
   private final Runnable appendTick;
-  private final SortedMap<String, Need> needs = new TreeMap<>();
+  private final Map<String, Need> needs = new TreeMap<>();
   private boolean holding;
   private boolean stopping;
   private long holdEnd; // of the last one, which the next must not follow at once
