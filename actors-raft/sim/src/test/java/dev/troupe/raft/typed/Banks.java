@@ -8,6 +8,7 @@ import java.util.function.LongUnaryOperator;
 import org.apache.pekko.serialization.jackson.JacksonMigration;
 
 /** Two versions of a bank. The second renames a field of its command and one of its state. */
+@SuppressWarnings("SameNameButDifferent") // as in two versions of one application
 final class Banks {
   interface Json {}
 
