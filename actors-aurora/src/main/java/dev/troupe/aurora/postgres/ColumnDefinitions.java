@@ -1,7 +1,6 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.engine.Tokens;
-import dev.troupe.aurora.types.SqlType;
 import java.util.List;
 
 /** Translates the parts of a new column that SQLite would accept with another meaning. */
@@ -21,7 +20,6 @@ final class ColumnDefinitions {
         .matches(TABLE)) {
       for (int name : columns(tokens)) {
         serial(tokens, name);
-        truthDefault(tokens, name);
       }
     }
     return tokens.edited();
@@ -37,21 +35,6 @@ final class ColumnDefinitions {
       }
     }
     return List.of();
-  }
-
-  /** As a text, 'true' would count as false. */
-  private static void truthDefault(TokenEditor tokens, int name) {
-    if (!tokens.keyword(name + 1).matches("BOOL|BOOLEAN")) {
-      return;
-    }
-    for (int at = name + 2; !tokens.text(at).matches("|[,)]"); at = tokens.behind(at)) {
-      String value = tokens.text(at).replace("'", "");
-      if (tokens.keyword(at - 1).equals("DEFAULT")
-          && tokens.text(at).startsWith("'")
-          && Reading.BOOLEAN.matcher(value).matches()) {
-        tokens.replace(at, at, String.valueOf(Casts.value(value, SqlType.BOOLEAN).equals(1L)));
-      }
-    }
   }
 
   /** A SERIAL primary key becomes AUTOINCREMENT. Any other SERIAL would stay NULL. */

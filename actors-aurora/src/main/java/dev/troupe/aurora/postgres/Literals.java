@@ -24,6 +24,7 @@ record Literals(String sql, int before, List<String> texts) {
 
   private static final Pattern ZONED = Pattern.compile("(?s)\\d{4}-\\d\\d-\\d\\d.+");
   private static final Pattern CLOCK = Pattern.compile("\\d\\d?:\\d\\d[0-9:.]*+");
+  private static final Set<String> EQUALITY = Set.of("=", "IS", "IN");
 
   static Literals of(Command.Sql command) {
     String sql = command.statements().get(0);
@@ -32,24 +33,36 @@ record Literals(String sql, int before, List<String> texts) {
       return NONE;
     }
     TokenEditor tokens = new TokenEditor(sql);
-    List<Operand> operands = operands(tokens);
+    List<Comparison> comparisons = Comparisons.of(tokens);
+    List<Operand> operands = operands(tokens, comparisons);
+    Set<Integer> equated = new HashSet<>();
+    operands(tokens, comparisons.stream().filter(it -> EQUALITY.contains(it.operator())).toList())
+        .forEach(it -> equated.addAll(it.values()));
     Set<Integer> compared = new HashSet<>();
     operands.forEach(it -> compared.addAll(it.values()));
     Set<Integer> alone = new HashSet<>();
     operands.stream().filter(it -> it.first() == it.last()).forEach(it -> alone.add(it.first()));
     List<String> texts = new ArrayList<>();
+    // The target of ON CONFLICT must keep the text of its index.
+    boolean inTarget = false;
     for (int at = 0; at < tokens.size(); at++) {
       String token = tokens.text(at);
-      if (token.length() > 2
+      if (token.equalsIgnoreCase("CONFLICT") && tokens.keyword(at - 1).equals("ON")) {
+        inTarget = true;
+      } else if (token.equalsIgnoreCase("DO")) {
+        inTarget = false;
+      } else if (!inTarget
+          && token.length() > 2
           && token.startsWith("'")
           && !(tokens.keyword(at - 1).equals("X") && tokens.touchesNext(at - 1))
           && !tokens.keyword(at + 1).equals("COLLATE")) {
         String text = token.substring(1, token.length() - 1).replace("''", "'");
-        // The schema takes no collation of ours, but must find the truth values that are stored.
+        // A truth value is stored as written, since triggers, checks and indexes compare its text.
+        // A view takes no collation of ours, so its times stay text.
         boolean typed =
-            defines
-                ? alone.contains(at) && Reading.BOOLEAN.matcher(text).matches()
-                : mayHaveType(text, compared.contains(at), alone.contains(at));
+            Reading.BOOLEAN.matcher(text).matches()
+                ? equated.contains(at)
+                : !defines && mayHaveType(text, compared.contains(at), alone.contains(at));
         if (token.endsWith("'") && typed) {
           texts.add(text);
           tokens.replace(at, at, "?" + (command.parameters() + texts.size()));
@@ -60,9 +73,9 @@ record Literals(String sql, int before, List<String> texts) {
   }
 
   /** A comparison of constants alone, such as 1 = '1', keeps SQLite's answer. */
-  private static List<Operand> operands(TokenEditor tokens) {
+  private static List<Operand> operands(TokenEditor tokens, List<Comparison> comparisons) {
     List<Operand> all = new ArrayList<>();
-    for (Comparison it : Comparisons.of(tokens)) {
+    for (Comparison it : comparisons) {
       if (!it.operands()
           .allMatch(
               side ->
@@ -86,8 +99,7 @@ record Literals(String sql, int before, List<String> texts) {
     } else if (Reading.UUID.matcher(text).matches()) {
       return !Reading.uuid(text).equals(text);
     }
-    return Reading.BOOLEAN.matcher(text).matches()
-        || Reading.OTHER_TIME.matcher(text).matches()
+    return Reading.OTHER_TIME.matcher(text).matches()
         || Reading.BYTES.matcher(text).matches()
         || (compared && Reading.NUMBER.matcher(text).matches() && !text.equals("NaN"));
   }

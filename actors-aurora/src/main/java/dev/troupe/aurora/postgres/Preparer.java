@@ -56,7 +56,7 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
             finish.accept(Literals.NONE, Signature.UNKNOWN);
           }
         };
-    boolean typed = WITH_ROWS.contains(sql.tag()) || Probe.DEFINITIONS.contains(sql.tag());
+    boolean typed = WITH_ROWS.contains(sql.tag()) || sql.tag().equals(Probe.VIEW);
     Literals literals = typed ? Literals.of(sql) : Literals.NONE;
     if (literals.texts().isEmpty()) {
       asItIs.run();

@@ -4,18 +4,17 @@ import dev.troupe.aurora.types.Signature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The statement that is compiled to learn the types of {@link Literals}. A view and an index take
- * no parameters, and a long INSERT would take seconds, so a query or a single row stands in.
+ * The statement that is compiled to learn the types of {@link Literals}. A view takes no
+ * parameters, and a long INSERT would take seconds, so a query or a single row stands in.
  *
  * @param places for each literal the index of its parameter here; empty for the statement itself
  */
 record Probe(String sql, List<Integer> places, boolean hasResults) {
-  static final Set<String> DEFINITIONS = Set.of("CREATE VIEW", "CREATE INDEX");
+  static final String VIEW = "CREATE VIEW";
 
   /** Up to so many literals, each gets its own lookup of the form that a unique key has. */
   private static final int FEW = 200;
@@ -23,24 +22,16 @@ record Probe(String sql, List<Integer> places, boolean hasResults) {
   static Probe of(Literals literals, String tag) {
     Probe whole = new Probe(literals.sql(), List.of(), true);
     int count = literals.texts().size();
-    if (DEFINITIONS.contains(tag)) {
+    if (tag.equals(VIEW)) {
+      TokenEditor tokens = new TokenEditor(literals.sql());
       return new Probe(
-          query(new TokenEditor(literals.sql()), tag),
+          from(tokens, find(tokens, "AS") + 1),
           IntStream.range(0, literals.before() + count).boxed().toList(),
           false);
     } else if (tag.equals("INSERT") && count > FEW && literals.before() == 0) {
       return oneRow(new TokenEditor(literals.sql()), count, whole);
     }
     return whole;
-  }
-
-  /** A view's query, or one with the condition of a partial index. */
-  private static String query(TokenEditor tokens, String tag) {
-    if (tag.equals("CREATE VIEW")) {
-      return from(tokens, find(tokens, "AS") + 1);
-    }
-    String table = tokens.text(find(tokens, "ON") + 1);
-    return "SELECT 1 FROM " + table + " " + from(tokens, find(tokens, "WHERE"));
   }
 
   /** The whole statement, unless each literal is a value of a row or stands behind the rows. */

@@ -88,7 +88,25 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     boolean misleads =
         (isTime() && MOMENT.matcher(text).matches() && !LOCAL_TIME.matcher(text).matches())
             || (place.type().isTemporal() && OTHER_TIME.matcher(text).matches());
-    return typed(text).orElseGet(() -> misleads ? unreadable(text) : Argument.of(text));
+    return typed(text)
+        .map(it -> withSpelling(text, it))
+        .orElseGet(() -> misleads ? unreadable(text) : Argument.of(text));
+  }
+
+  /** Rows may have a literal as the text that it is, and must still be found. */
+  private Argument withSpelling(String text, Argument read) {
+    boolean compared = place.has(Trait.COMPARED);
+    if (read.value() instanceof byte[] bytes) {
+      return compared ? Argument.ofForms(List.of(bytes, text)) : read;
+    } else if (read.value() instanceof Number number) {
+      return BOOLEAN.matcher(text).matches() ? Argument.ofForms(List.of(text, number)) : read;
+    } else if (place.type().isTemporal()
+        && !TimeCollation.FORM.matcher(text).matches()
+        && (compared || !MOMENT.matcher(text).matches())) {
+      // No collation reads this spelling, so no comparison is right for rows with it and without.
+      throw invalid(text, "CAST it AS TEXT");
+    }
+    return read;
   }
 
   /** A field of COPY for a column of numbers or times. */

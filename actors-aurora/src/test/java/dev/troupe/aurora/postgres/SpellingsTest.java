@@ -80,12 +80,11 @@ class SpellingsTest {
       delimiter = '|',
       textBlock =
           """
-          day <= ?                   | 2024/03/01                           | [1]
-          day > ?                    | 2024-3-1                             | [2]
+          day <= ?                   | 2024-03-01                           | [1]
           at < ?                     | 2024-03-01 09:00:00                  | [1, 2]
           at <= ?                    | 2024-03-01                           | [1]
           at NOT IN (?)              | 2024-03-01                           | [2]
-          opens <= ?                 | 9:00                                 | [1]
+          opens <= ?                 | 09:00                                | [1]
           opens = ?                  | 10:30:00                             | [2]
           ok <> ?                    | yes                                  | [2]
           ok = ?                     | False                                | [2]
@@ -122,30 +121,116 @@ class SpellingsTest {
   }
 
   @Test
+  void aParameterStoresATruthValueAsANumber() throws SQLException {
+    assertThat(
+            run("INSERT INTO t (id, ok) VALUES (?, ?) RETURNING quote(id) || quote(ok)", "t", "f"))
+        .containsExactly("10");
+  }
+
+  @Test
   void aTextFindsItsBytesAndAUuidItsKey() throws SQLException {
     assertThat(run("SELECT id FROM t WHERE b = ?", "ab")).containsExactly(1L);
     assertState(
         "23505", () -> run("INSERT INTO t (u) VALUES ('A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11')"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"day, 2024/03/01", "day, 2024-3-1", "opens, 9:00"})
+  void aLooseTimeIsReadAsAParameterAndRefusedAsALiteral(String column, String time)
+      throws SQLException {
+    String select = "SELECT id FROM t WHERE " + column + " <= ";
+    assertThat(run(select + "?", time)).containsExactly(1L);
+    assertState("22007", () -> run(select + "'" + time + "'"));
+    assertState("22007", () -> run("UPDATE t SET " + column + " = '" + time + "'"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"day, 2024/03/05", "at, 2024-03-05 10:00:00 UTC", "at, 2024-03-05 9:00"})
+  void aRowWithALooseTimeIsFoundByTheCastThatTheErrorNames(String column, String time)
+      throws SQLException {
+    String text = "CAST('" + time + "' AS TEXT)";
+    String select = "SELECT id FROM t WHERE " + column + " = ";
+    run("INSERT INTO t (id, " + column + ") VALUES (3, " + text + ")");
+
+    assertState("22007", () -> run(select + "'" + time + "'"));
+    assertThat(run(select + text)).containsExactly(3L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ok, yes",
+    "b, \\x00ff",
+    "u, B0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11",
+    "day, 2024-03-05 +01",
+    "at, 2024-03-05 10:00:00+01",
+    "at, 2024-03-05 10:00:00 +0100",
+    "opens, 11:00:00+01"
+  })
+  void aLiteralFindsTheRowThatHasItsText(String column, String text) throws SQLException {
+    String literal = "'" + text + "'";
+    String select = "SELECT id FROM t WHERE id = 3 AND " + column;
+    run("INSERT INTO t (id, " + column + ") VALUES (3, " + literal + " || '')");
+
+    assertThat(run(select + " = " + literal)).containsExactly(3L);
+    assertThat(run(select + " IN (" + literal + ")")).containsExactly(3L);
+    assertThat(run(select + " <> " + literal)).isEmpty();
+  }
+
   @Test
-  void theSchemaReadsTruthValuesAsStatementsDo() throws SQLException {
-    run("CREATE VIEW active AS SELECT id FROM t WHERE ok = 'true' AND s <> 'no'");
-    run("CREATE UNIQUE INDEX one_active ON t (s) WHERE ok = 'true'");
+  void aQuotedTruthValueMeetsItsTextInTheSchema() throws SQLException {
+    run(
+        """
+        CREATE TABLE flags (id INT, ok BOOLEAN DEFAULT 'true' CHECK (ok IN ('true', 'false')));
+        CREATE VIEW raised AS SELECT id FROM flags WHERE ok = 'true' || ''
+        """);
+    run(
+        """
+        CREATE TRIGGER noted AFTER INSERT ON flags WHEN new.ok = 'true'
+        BEGIN INSERT INTO t (id, s) VALUES (new.id, 'noted'); END
+        """);
+    run("INSERT INTO flags VALUES (3, 'true'), (4, 'false'); INSERT INTO flags (id) VALUES (5)");
+
+    assertThat(run("SELECT id FROM t WHERE s = 'noted' ORDER BY id")).containsExactly(3L, 5L);
+    run("UPDATE flags SET ok = 'true' WHERE ok = 'false'");
+    assertThat(run("SELECT id FROM raised ORDER BY id")).containsExactly(3L, 4L, 5L);
+    assertThat(run("SELECT sum(CASE ok WHEN 'true' THEN 1 END) FROM flags")).containsExactly(3L);
+  }
+
+  @Test
+  void aViewFindsATruthValueInBothForms() throws SQLException {
+    run("CREATE VIEW active AS SELECT id FROM t WHERE ok = 'true' AND s <> 'yes'");
     run("INSERT INTO t (id, s) VALUES (3, 'x')");
 
-    assertState("23505", () -> run("INSERT INTO t (s, ok) VALUES ('x', 'true')"));
-    assertThat(run("SELECT id FROM t WHERE ok ORDER BY id")).containsExactly(1L, 3L);
-    assertThat(run("SELECT id FROM active")).containsExactly(3L);
+    assertThat(run("SELECT id FROM active ORDER BY id")).containsExactly(1L, 3L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ok, true", "at, 2024-03-05 10:00:00", "day, 2024-03-05"})
+  void anUpsertNamesItsPartialIndex(String column, String text) throws SQLException {
+    String condition = " WHERE " + column + " = '" + text + "'";
+    String insert = "INSERT INTO t (id, s, " + column + ") VALUES (3, 'x', '" + text + "')";
+    run("CREATE UNIQUE INDEX one_active ON t (s)" + condition);
+    run(insert);
+
+    assertState("23505", () -> run(insert));
+    run(insert + " ON CONFLICT (s)" + condition + " DO UPDATE SET id = 4, b = '\\x01'");
+    assertThat(run("SELECT id FROM t WHERE s = 'x' AND b = x'01'")).containsExactly(4L);
   }
 
   @Test
   void aLongInsertTypesEachLiteralByItsColumn() throws SQLException {
-    String rows = String.join(",", Collections.nCopies(300, "('t', 'f', '\\x00')"));
-    run("INSERT INTO t (ok, s, b) VALUES " + rows + " ON CONFLICT DO UPDATE SET ok = 'f'");
+    String rows = String.join(",", Collections.nCopies(300, "('\\x01', '\\x00')"));
+    run("INSERT INTO t (s, b) VALUES " + rows + " ON CONFLICT DO UPDATE SET b = '\\x02'");
 
-    assertThat(run("SELECT count(*) FROM t WHERE ok AND s = 'f' AND b = x'00'"))
-        .containsExactly(300L);
+    assertThat(run("SELECT count(*) FROM t WHERE s = '\\x01' AND b = x'00'")).containsExactly(300L);
+  }
+
+  @Test
+  void aLongInsertOfTruthValuesNeedsNoSignature() {
+    String rows = String.join(",", Collections.nCopies(17_000, "('t')"));
+    Command insert = Translation.of("INSERT INTO t (ok) VALUES " + rows);
+
+    assertThat(Literals.of((Command.Sql) insert).texts()).isEmpty();
   }
 
   @Test
