@@ -155,8 +155,8 @@ final class DivergedFollowers {
   }
 
   private void serve(String follower, Need need) {
-    boolean urgent = holding && !need.unreadable;
-    boolean due = urgent ? drained.getAsBoolean() : me.now() - need.nextAt >= 0;
+    boolean urgent = holding && !need.unreadable && drained.getAsBoolean();
+    boolean due = urgent || me.now() - need.nextAt >= 0;
     if (!hasDiverged(follower) || !due || replicator.sendsSnapshot(follower)) {
       return;
     }

@@ -72,6 +72,11 @@ final class Divergence {
     return exists() && me.now() - since >= nanos;
   }
 
+  /** A leader sends snapshots only once it has committed an entry, so that is not held up. */
+  boolean awaitsNewLeader() {
+    return exists() && me.log().term(me.commitIndex()) != me.state().term();
+  }
+
   void end() {
     found = Optional.empty();
   }

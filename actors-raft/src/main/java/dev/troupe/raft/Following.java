@@ -145,7 +145,7 @@ abstract sealed class Following extends Role permits Follower, Learner {
    */
   private void acknowledge(AppendEntries message, long matchIndex) {
     long told = matchIndex;
-    if (me.isBehind()) {
+    if (me.isBehind() && !me.divergence().awaitsNewLeader()) {
       told = Math.min(matchIndex, me.lastApplied());
       me.setup().observer().heldUp(me.self());
       if (withheld.isEmpty() || withheld.get().matchIndex() <= matchIndex) {

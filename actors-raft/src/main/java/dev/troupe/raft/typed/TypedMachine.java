@@ -318,7 +318,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
       return out -> {
         try {
           TypedSnapshot.verified(codec, state, sums, bytes, bitsOf)
-              .writeTo(new DataOutputStream(out));
+              .writeTo(new DataOutputStream(out), behavior.firstState().getClass());
           of.offer(position, bytes);
         } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
           throw failed(e);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -24,6 +25,7 @@ final class TypedSnapshot {
 
   private final List<String> commands;
   private final String manifest;
+  private String firstClass = ""; // of the writer's first state; known only after reading
   private final SortedMap<String, Long> sums;
   private final long bits;
   private final byte[] state;
@@ -100,6 +102,25 @@ final class TypedSnapshot {
     return bits;
   }
 
+  /** Finds a state of the last version's class, which is still there but no longer the state's. */
+  private Optional<String> formerClass(RaftBehavior<?> behavior, Object restored) {
+    Class<?> type = restored.getClass();
+    Object first = behavior.firstState();
+    boolean variant =
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+            .anyMatch(parent -> parent.isSealed() && parent.isInstance(first));
+    boolean former =
+        type.getName().equals(firstClass)
+            && type.getClassLoader() != null
+            && !type.isInstance(first)
+            && !variant;
+    return former
+        ? Optional.of(
+            "the snapshot holds a %s, but the state is now a %s (give its serializer a migration)"
+                .formatted(firstClass, first.getClass().getName()))
+        : Optional.empty();
+  }
+
   byte[] state() {
     return state;
   }
@@ -120,11 +141,13 @@ final class TypedSnapshot {
     return commands.stream()
         .filter(command -> !behavior.handles(command) && !codec.migrates(command))
         .findFirst()
-        .map(command -> "its snapshot results from the unknown command " + command);
+        .map(command -> "its snapshot results from the unknown command " + command)
+        .or(() -> formerClass(behavior, restored));
   }
 
-  void writeTo(DataOutputStream out) throws IOException {
+  void writeTo(DataOutputStream out, Class<?> ofFirstState) throws IOException {
     out.writeByte(WITH_SUMS);
+    out.writeUTF(ofFirstState.getName());
     out.writeUTF(manifest);
     out.writeLong(bits);
     out.writeInt(sums.size());
@@ -140,6 +163,7 @@ final class TypedSnapshot {
     if (format != WITH_COMMANDS && format != WITH_SUMS) {
       throw new Diverged("a later version of Troupe has written its snapshot", null);
     }
+    String firstClass = format == WITH_SUMS ? in.readUTF() : "";
     String manifest = format == WITH_SUMS ? in.readUTF() : "";
     long bits = format == WITH_SUMS ? in.readLong() : Fingerprint.ALL_BITS;
     List<String> commands = new ArrayList<>();
@@ -151,6 +175,8 @@ final class TypedSnapshot {
         commands.add(in.readUTF());
       }
     }
-    return new TypedSnapshot(commands, manifest, sums, bits, in.readAllBytes());
+    TypedSnapshot read = new TypedSnapshot(commands, manifest, sums, bits, in.readAllBytes());
+    read.firstClass = firstClass;
+    return read;
   }
 }

@@ -101,6 +101,16 @@ class BehaviorScenarioTest {
     assertThat(report.exercised().crashes()).isGreaterThanOrEqualTo(3);
   }
 
+  @Test
+  void anOldMemberRefusesTheNewVersionsClassOfState() {
+    anEditedVersionTakesOverUnderFaults(8184);
+  }
+
+  @Test
+  void divergedFollowersWithAFullBacklogLetANewLeaderCommit() {
+    anEditedVersionTakesOverUnderFaults(8435);
+  }
+
   private static BehaviorScenario<?> counters() {
     var next =
         Counter.WITH_FEE.onCommand(Times.class, (count, it) -> RaftEffect.of(count / 2, count));

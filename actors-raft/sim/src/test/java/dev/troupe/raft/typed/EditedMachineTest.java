@@ -165,6 +165,14 @@ class EditedMachineTest {
   }
 
   @Test
+  void aStateOfAnotherClassIsNoticedWhileTheOldClassIsStillThere() {
+    var first = machine(V1.behavior(it -> it), CODEC);
+    var edited = machine(V2.behavior(it -> it), CODEC);
+    assertThatThrownBy(() -> edited.restore(new ByteArrayInputStream(snapshot(first))))
+        .hasMessageContainingAll("V1$Bank, but the state is now a", "migration");
+  }
+
+  @Test
   void aRenamedFieldOfTheStateIsNoticed() {
     var first = machine(V1.behavior(it -> it), CODEC);
     commit(first, new V1.Deposit("ann", 105));
@@ -373,6 +381,7 @@ class EditedMachineTest {
     assertThat(HexFormat.of().formatHex(snapshot(machine)))
         .isEqualTo(
             "02"
+                + "000e6a6176612e6c616e672e4c6f6e67"
                 + "0003313820"
                 + "ffffffffffffffff"
                 + "00000001"
