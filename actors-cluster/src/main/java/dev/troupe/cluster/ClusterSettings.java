@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.cluster.voters.KnownVoters;
 import dev.troupe.journal.FolderLock;
-import dev.troupe.raft.ApplicationSettings;
+import dev.troupe.raft.settings.ApplicationSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

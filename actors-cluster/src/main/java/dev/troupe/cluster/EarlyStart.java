@@ -2,7 +2,7 @@ package dev.troupe.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import dev.troupe.raft.ApplicationSettings;
+import dev.troupe.raft.settings.ApplicationSettings;
 import dev.troupe.replicated.AutoStart;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ExtendedActorSystem;

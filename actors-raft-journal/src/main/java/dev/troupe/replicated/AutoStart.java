@@ -2,8 +2,8 @@ package dev.troupe.replicated;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import dev.troupe.raft.ApplicationSettings;
 import dev.troupe.raft.Raft;
+import dev.troupe.raft.settings.ApplicationSettings;
 import java.time.Duration;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ExtendedActorSystem;

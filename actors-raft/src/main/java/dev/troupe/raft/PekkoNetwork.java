@@ -2,6 +2,7 @@ package dev.troupe.raft;
 
 import dev.troupe.raft.lane.Lanes;
 import dev.troupe.raft.lane.RemotingWatch;
+import dev.troupe.raft.settings.ApplicationSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.raft.lane.Lanes;
+import dev.troupe.raft.settings.ApplicationSettings;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -37,13 +37,13 @@ public record RaftSettings(
   }
 
   /** The settings of one group with a {@link SpeculativeMachine}. */
-  record Replay(Duration time, long acceptsChangesUntil) {
-    static Replay of(Config config, String group) {
-      String until = PATH + "accept-changes-until.\"" + group + '"';
-      return new Replay(
-          duration(config, "snapshot.replay-time"),
-          config.hasPath(until) ? config.getLong(until) : 0);
-    }
+  record Replay(Duration time, long acceptsChangesUntil) {}
+
+  static Replay replay(Config config, String group) {
+    String until = PATH + "accept-changes-until.\"" + group + '"';
+    return new Replay(
+        duration(config, "snapshot.replay-time"),
+        config.hasPath(until) ? config.getLong(until) : 0);
   }
 
   /** {@code troupe.raft.heartbeat-coalescing}. */
@@ -176,7 +176,7 @@ public record RaftSettings(
     if (settings.storage.maxBackoff.compareTo(settings.storage.minBackoff) < 0) {
       throw bad(config, "storage.max-backoff", "must be at least storage.min-backoff");
     }
-    var unused = duration(config, "snapshot.replay-time"); // each applier reads it in Replay
+    var unused = duration(config, "snapshot.replay-time"); // each applier reads it by replay()
     return settings;
   }
 

@@ -84,7 +84,7 @@ final class Speculator {
     this.member = member;
     this.machine = machine;
     this.sessions = sessions;
-    this.replay = RaftSettings.Replay.of(context.getSystem().settings().config(), setup.group());
+    this.replay = RaftSettings.replay(context.getSystem().settings().config(), setup.group());
     member.tell(Started.INSTANCE);
   }
 

@@ -1,4 +1,4 @@
-package dev.troupe.raft;
+package dev.troupe.raft.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
