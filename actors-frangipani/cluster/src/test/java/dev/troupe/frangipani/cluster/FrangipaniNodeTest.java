@@ -52,15 +52,14 @@ class FrangipaniNodeTest {
     assertThat(Files.readString(path("w2", "/a"))).isEqualTo("before");
 
     write("w2", "/a", "synced");
-    Files.writeString(path("w2", "/unsynced"), "lost");
+    Files.writeString(path("w2", "/unsynced"), "kept");
     cluster.isolate("w2");
     assertThat(Files.readString(path("w1", "/a"))).isEqualTo("synced");
     write("w1", "/a", "latest");
     cluster.heal();
     assertThat(Files.readString(path("w2", "/a"))).isEqualTo("latest");
-    assertThat(Files.exists(path("w1", "/unsynced"))).isFalse();
-    assertThatThrownBy(() -> on("w2").client().await(FrangipaniClient::sync))
-        .hasMessageContaining("lease");
+    on("w2").client().await(FrangipaniClient::sync);
+    assertThat(Files.readString(path("w1", "/unsynced"))).isEqualTo("kept");
   }
 
   /** Nobody would go on in time without the unmount, or without the hint that the node has left. */
