@@ -72,7 +72,7 @@ final class Parents {
     return found;
   }
 
-  /** The node itself if its link is unknown or no longer true. */
+  /** Returns the node itself if its link is unknown or stale. */
   private long verifiedParent(Transaction tx, long node) {
     Link link = byNode.get(node);
     if (link == null) {

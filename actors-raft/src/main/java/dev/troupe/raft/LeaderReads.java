@@ -83,7 +83,7 @@ final class LeaderReads {
     }
   }
 
-  /** What a follower reads, now or later, is not older than what is committed now. */
+  /** Gives a follower the commit index that its reads must wait for (thesis 6.4). */
   void onReadIndex(ReadIndex ask) {
     confirm(new ReadRounds.Question(1, () -> answer(ask), () -> {})); // the refused ask again
   }

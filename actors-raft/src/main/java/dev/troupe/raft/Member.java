@@ -461,7 +461,7 @@ final class Member {
     return speculates || setup.stateMachine() instanceof SpeculativeMachine.Maker;
   }
 
-  /** It has run its log into the current term, and so past all that former leaders have left. */
+  /** Whether it has applied an entry of this term, and so all entries of former leaders. */
   boolean hasAppliedThisTerm() {
     return lastApplied > restoringTo
         && log().knows(lastApplied)

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Finds a line of {@code application.conf} that one of Troupe's includes overrides from below. The
- * merged settings no longer show it, so the file is read again, with and without those includes.
+ * merged settings hide that line, so the file is read again, with and without those includes.
  */
 final class IncludeOrder {
   static final List<String> FILES =

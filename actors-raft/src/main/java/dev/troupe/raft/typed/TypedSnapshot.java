@@ -102,7 +102,7 @@ final class TypedSnapshot {
     return bits;
   }
 
-  /** Finds a state of the last version's class, which is still there but no longer the state's. */
+  /** Finds a restored state that has the writer's class where this version expects another. */
   private Optional<String> formerClass(RaftBehavior<?> behavior, Object restored) {
     Class<?> type = restored.getClass();
     Object first = behavior.firstState();
