@@ -15,6 +15,9 @@ final class AimedFaults {
   private final Sim sim;
   private final DiskDamage damage;
 
+  /** A strike may be due at the very moment of the stop, and would then hit the quiet end. */
+  private boolean stopped;
+
   AimedFaults(FrangipaniWorld world, DiskDamage damage) {
     this.damage = damage;
     this.world = world;
@@ -22,6 +25,9 @@ final class AimedFaults {
   }
 
   void strike() {
+    if (stopped) {
+      return;
+    }
     Duration lasting = Duration.ofMillis(sim.random().nextLong(900, 2000));
     switch (sim.random().nextInt(10)) {
       case 0, 1 ->
@@ -96,6 +102,7 @@ final class AimedFaults {
   }
 
   void stop() {
+    stopped = true;
     world.filter = (from, message) -> true;
   }
 }

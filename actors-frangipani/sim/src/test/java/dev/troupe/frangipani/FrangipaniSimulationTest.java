@@ -53,6 +53,13 @@ class FrangipaniSimulationTest {
     }
   }
 
+  /** This seed draws a crash amid a write-back at the moment at which the faults stop. */
+  @Test
+  @Tag("slow")
+  void noFaultStrikesInTheQuietEnd() {
+    assertThat(SIMULATION.run(79100189).answered()).isPositive();
+  }
+
   @Test
   void aRunHoldsWhileHeartbeatsWaitForTheBeat() {
     assertThat(SIMULATION.run(HoldingNetwork.FIRST_SEED + 1).answered()).isPositive();
