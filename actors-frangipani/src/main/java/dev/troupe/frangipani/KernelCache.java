@@ -137,6 +137,12 @@ final class KernelCache {
     return names.anyStale(tx, directory, now(), 6 * leaseNanos());
   }
 
+  /** Linux does not wait for the pages of a FUSE mount in {@code syncfs}, so they are recalled. */
+  void afterChangedPages(Call<?> call, Runnable then) {
+    mappings.recallAll();
+    mount.when(() -> call.isOver() || mappings.areRecalled(), then);
+  }
+
   void onReplied() {
     afterReply.forEach(Runnable::run);
     afterReply.clear();

@@ -32,6 +32,9 @@ final class Mappings {
   /** Their programs would go on with old bytes in place of their own. */
   private final Set<OpenFile> failed = new HashSet<>();
 
+  /** The nodes whose pages a sync waits for. */
+  private final Set<Long> awaited = new HashSet<>();
+
   Mappings(LongConsumer invalidate, LongConsumer recall) {
     this.invalidate = invalidate;
     this.recall = recall;
@@ -116,7 +119,19 @@ final class Mappings {
     recall.accept(NodeId.of(writableByLock.get(lock)));
   }
 
+  /** Has the kernel hand over every page that a program may have changed. */
+  void recallAll() {
+    for (Map<Long, Inode> files : List.of(writableByLock, orphanedByLock)) {
+      files.values().stream().map(NodeId::of).filter(awaited::add).toList().forEach(recall::accept);
+    }
+  }
+
+  boolean areRecalled() {
+    return awaited.isEmpty();
+  }
+
   void onRecalled(long node) {
+    awaited.remove(node);
     for (Map<Long, Inode> files : List.of(writableByLock, orphanedByLock)) {
       files.computeIfPresent(
           NodeId.lock(node), (lock, file) -> NodeId.of(file) == node ? null : file);

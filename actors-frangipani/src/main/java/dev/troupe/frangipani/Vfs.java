@@ -300,18 +300,31 @@ public final class Vfs {
 
   /** Syncing the root syncs everything, since Linux keeps {@code sync(2)} from FUSE. */
   public VfsCall<Void> sync(OpenFile file) {
+    boolean all = file.inode == ROOT;
     return call(
         file.path,
-        (mount, call) ->
-            mount.whenUsable(
-                call,
-                () -> {
-                  if (file.mount.equals(mount) && !file.closed) {
-                    mount.sync(call, file.inode == ROOT ? Optional.empty() : Optional.of(file));
-                  } else {
-                    call.fail(Reason.LEASE_LOST);
-                  }
-                }));
+        (mount, call) -> {
+          Runnable sync =
+              () -> {
+                if (file.mount.equals(mount) && !file.closed) {
+                  mount.sync(call, all ? Optional.empty() : Optional.of(file));
+                } else {
+                  call.fail(Reason.LEASE_LOST);
+                }
+              };
+          Runnable whenUsable = () -> mount.whenUsable(call, sync);
+          if (all) {
+            kernel.afterChangedPages(call, whenUsable);
+          } else {
+            whenUsable.run();
+          }
+        });
+  }
+
+  /** Ends when the workstation has the pages that programs have changed in their mappings. */
+  public VfsCall<Void> takeChangedPages() {
+    return call(
+        "mapped files", (mount, call) -> kernel.afterChangedPages(call, () -> call.succeed(null)));
   }
 
   /** A process closes a descriptor, and so loses its locks of {@code fcntl} on the file. */

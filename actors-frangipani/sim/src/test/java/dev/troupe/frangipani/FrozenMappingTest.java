@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +66,26 @@ class FrozenMappingTest extends Scene {
     sim.schedule(Duration.ofSeconds(13), () -> world.filter = (from, message) -> true);
 
     assertThat(errno(this::writePage)).isNull();
+    assertThat(read("w2", "/f")).isEqualTo("map");
+  }
+
+  @Test
+  void aSyncOfTheRootWaitsForThePageAndMakesItDurable() {
+    sim.node("w1").resume();
+    OpenFile root = kernel.await(vfs -> vfs.open(Vfs.ROOT, Set.of(OpenFlag.READ), false));
+    kernel.await(vfs -> recalls.remove(0));
+    assertThat(errno(this::readPage)).isNull();
+
+    CompletableFuture<Errno> synced = new CompletableFuture<>();
+    kernel.call(vfs -> vfs.sync(root), (nothing, errno) -> synced.complete(errno));
+    sim.runFor(Duration.ofMillis(500));
+    assertThat(synced).isNotDone();
+    assertThat(errno(this::writePage)).isNull();
+    kernel.await(vfs -> recalls.remove(0));
+    sim.runUntil(synced::isDone, FrangipaniWorld.LIMIT);
+    sim.node("w1").crash();
+
+    assertThat(synced).isCompletedWithValue(null);
     assertThat(read("w2", "/f")).isEqualTo("map");
   }
 

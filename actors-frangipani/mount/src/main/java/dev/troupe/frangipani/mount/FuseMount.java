@@ -1,6 +1,7 @@
 package dev.troupe.frangipani.mount;
 
 import dev.troupe.frangipani.FrangipaniClient;
+import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.Vfs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -112,8 +113,8 @@ public final class FuseMount {
   private void leave() throws IOException {
     if (point.process().equals(Optional.of(ProcessHandle.current().pid()))) {
       try {
-        point.flushMappings();
-      } catch (IOException e) {
+        client.await(files -> session.takeChangedPages());
+      } catch (FrangipaniException e) {
         log.accept("changes in mapped files may be lost: " + e.getMessage());
       }
       point.detach();

@@ -161,11 +161,6 @@ public final class MountPoint {
     }
   }
 
-  /** Has the kernel hand over the changed pages of mapped files. */
-  void flushMappings() throws IOException {
-    run(PROBE_LIMIT, "sync", "-f");
-  }
-
   /** Unmounts even if programs still use the folder. */
   void detach() throws IOException {
     run(Duration.ofMinutes(1), HELPER, "-uz");

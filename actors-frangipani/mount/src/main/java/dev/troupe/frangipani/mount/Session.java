@@ -6,11 +6,13 @@ import dev.troupe.frangipani.HoleCalls;
 import dev.troupe.frangipani.Vfs;
 import dev.troupe.frangipani.XattrCalls;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /** Serves the FUSE protocol for one mount. It knows the kernel only as messages. */
 final class Session {
+  private final Vfs vfs;
   private final Replies replies;
   private final NameRequests names;
   private final FileRequests files;
@@ -35,7 +37,7 @@ final class Session {
     replies = new Replies(kernel, log);
     this.log = log;
     Notifications notifications = new Notifications(kernel, notifier);
-    Vfs vfs = new Vfs(client, notifications);
+    vfs = new Vfs(client, notifications);
     Structs structs = new Structs(mounter);
     names = new NameRequests(vfs, replies, structs);
     files = new FileRequests(vfs, replies, structs, notifications.recaller);
@@ -56,6 +58,21 @@ final class Session {
   /** Ends the calls of those signalled threads that pass the test. */
   void interruptWhere(IntPredicate isToldToEnd) {
     replies.interruptWhere(isToldToEnd);
+  }
+
+  /** Completes within the workstation's time limit. */
+  CompletableFuture<Void> takeChangedPages() {
+    CompletableFuture<Void> taken = new CompletableFuture<>();
+    vfs.takeChangedPages()
+        .start(
+            (nothing, failure) -> {
+              if (failure == null) {
+                taken.complete(null);
+              } else {
+                taken.completeExceptionally(failure);
+              }
+            });
+    return taken;
   }
 
   private void dispatch(Request request) {
