@@ -24,7 +24,7 @@ public final class MountBench {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final String FAIRNESS =
       """
-    troupe keeps changes in the mount until an fsync, another mount's call or 30 s, and then syncs three copies. Its caches are coherent.
+    troupe syncs three copies of closed files within a second, and of others at an fsync, another mount's call or after 30 s. Its caches are coherent.
     glusterfs sends changes to three bricks at once, and syncs only at fsync. It caches names and attributes for 1 s, without coherence.""";
 
   private final FsPlan plan;
