@@ -26,6 +26,11 @@ final class HoleRules {
     return Math.min(found, file.size);
   }
 
+  static long skipHole(Transaction tx, OpenFile open, long from) {
+    Inode file = tx.inode(open, Mode.SHARED);
+    return file.holes.contains(from) ? Math.min(file.holes.endOfRun(from), file.size) : from;
+  }
+
   /** Petal reserves no room, even for an overwrite. So this checks that there is enough now. */
   static void allocate(Transaction tx, OpenFile open, long from, long to, boolean keepSize) {
     Inode file = FileRules.accessed(tx, open, Mode.EXCLUSIVE, from);

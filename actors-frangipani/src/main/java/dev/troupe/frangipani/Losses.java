@@ -122,10 +122,34 @@ final class Losses {
     } else {
       what = file.isDirectory() ? "its new entries or attributes" : "its new name or attributes";
     }
+    if (!hasCopy && file.links > 0) {
+      what += newAttributes(isNew ? null : change.before(), file);
+    }
     return new LostChange(
         paths.pathOf(file.block),
         what,
         hasCopy ? Optional.of(copyOf(mount.cache, file)) : Optional.empty());
+  }
+
+  /** Lists the values that no saved copy shows, as {@code chmod} and {@code setfattr} take them. */
+  private static String newAttributes(Content before, Inode after) {
+    List<String> values = attributes(after);
+    if (before instanceof Inode old) {
+      values.removeAll(attributes(old));
+    }
+    return values.isEmpty() ? "" : " (" + String.join(", ", values) + ")";
+  }
+
+  private static List<String> attributes(Inode file) {
+    List<String> all = new ArrayList<>();
+    all.add("mode " + Integer.toOctalString(file.mode));
+    all.add(
+        "owner " + Integer.toUnsignedString(file.uid) + ":" + Integer.toUnsignedString(file.gid));
+    all.add("modified " + file.modified);
+    file.xattrs
+        .byName()
+        .forEach((name, value) -> all.add(name + "=0s" + value.encodeBase64().utf8String()));
+    return all;
   }
 
   private static LostChange.Copy copyOf(Cache cache, Inode file) {

@@ -6,12 +6,17 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.util.ByteString;
 
-/** A workstation's calls by path for special files and extended attributes, as copies need them. */
+/** A workstation's calls for special files, extended attributes and holes, as copies need them. */
 @InternalApi
 public record SpecialCalls(FrangipaniClient client) {
   /** Makes a FIFO, a socket or a device. */
   public CompletionStage<Void> mknod(String path, FileKind kind, int mode, int device) {
     return client.change(path, tx -> NameRules.mknod(tx, path, kind, mode, device));
+  }
+
+  /** Returns the end of the hole at this position, or the position itself if it has data. */
+  public CompletionStage<Long> skipHole(OpenFile open, long position) {
+    return client.run(open.path, tx -> HoleRules.skipHole(tx, open, position));
   }
 
   /** Returns all extended attributes by their names. */

@@ -8,7 +8,9 @@ import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.rescue.LostChange;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -79,6 +81,23 @@ class ReclaimTest extends Scene {
     Inode mark = on("w3", fs -> fs.run("mark", tx -> tx.inode(FormatMark.INODE, Mode.SHARED)));
     assertThat(mark.isFree()).isFalse();
     assertSound("w3");
+  }
+
+  @Test
+  void lostAttributesAreSavedWithTheirValues() {
+    append("w1", "/f", "text");
+    sync("w1");
+    on("w1", fs -> fs.setAttributes("/f", false, Attributes.ofMode(0751)));
+    on(
+        "w1",
+        fs -> new SpecialCalls(fs).addXattrs("/f", Map.of("user.a", ByteString.fromInts(255))));
+
+    freezeWhile(() -> append("w2", "/f", "theirs"));
+
+    assertThat(failure("w1", FrangipaniClient::sync)).isEqualTo(Reason.LEASE_LOST);
+    assertThat(world.rescue.saved)
+        .extracting(LostChange::what)
+        .containsExactly("its new name or attributes (mode 751, user.a=0s/w==)");
   }
 
   @Test

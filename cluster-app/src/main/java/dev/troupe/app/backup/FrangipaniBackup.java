@@ -114,7 +114,7 @@ final class FrangipaniBackup implements FileService {
     String identity =
         List.of(file.inode(), file.generation(), file.size(), file.created(), file.changed())
             .toString();
-    Piece piece = new Piece(Pieces.name(identity), true, out -> read(path, file.size(), out));
+    Piece piece = new Piece(Pieces.name(identity), true, out -> read(path, file, out));
     return found(path, file, Kind.FILE, null, file.size() == 0 ? List.of() : List.of(piece));
   }
 
@@ -147,15 +147,28 @@ final class FrangipaniBackup implements FileService {
     return all.isEmpty() ? null : all;
   }
 
-  private void read(String path, long size, OutputStream out) throws IOException {
+  /** Petal is not asked for the blocks of holes. */
+  private void read(String path, FileStatus status, OutputStream out) throws IOException {
     OpenFile file = snapshot.await(fs -> fs.open(path, Set.of(OpenFlag.READ), 0));
+    long size = status.size();
     ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(size, FrangipaniClient.MOST_BYTES));
-    for (long position = 0; position < size; position += buffer.position()) {
+    for (long position = 0; position < size; ) {
       long from = position;
-      if (snapshot.await(fs -> fs.read(file, from, buffer.clear())) < 0) {
+      long data =
+          status.allocated() < size
+              ? snapshot.await(fs -> new SpecialCalls(fs).skipHole(file, from))
+              : from;
+      if (data > from) {
+        for (; position < data; position += ZEROS.length) {
+          out.write(ZEROS, 0, (int) Math.min(ZEROS.length, data - position));
+        }
+        position = data;
+      } else if (snapshot.await(fs -> fs.read(file, from, buffer.clear())) < 0) {
         throw new IOException(path + " is shorter than its inode says");
+      } else {
+        out.write(buffer.array(), 0, buffer.position());
+        position += buffer.position();
       }
-      out.write(buffer.array(), 0, buffer.position());
     }
     snapshot.await(fs -> fs.close(file));
   }

@@ -209,6 +209,10 @@ final class FrangipaniFiles implements RemoteFiles {
         all.steps(),
         FrangipaniFiles::item,
         (steps, parallel, progress) -> {
+          all.sockets()
+              .forEach(
+                  socket ->
+                      progress.note(LocalNames.text(socket) + " is a socket, and is left out"));
           rest.run(steps, parallel, progress);
           return steps.stream()
               .map(FrangipaniFiles::item)

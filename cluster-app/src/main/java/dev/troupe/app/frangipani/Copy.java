@@ -55,6 +55,7 @@ public final class Copy {
     void run() throws IOException;
   }
 
+  private static final int S_IFMT = 0170000;
   private static final int BATCH_FILES = 256;
   private static final long BATCH_BYTES = 16 << 20;
   private static final byte[] ZEROS = new byte[FrangipaniClient.MOST_BYTES];
@@ -62,6 +63,7 @@ public final class Copy {
   private final Drafts drafts;
   private final Options options;
   private final Map<Path, Step> steps = new LinkedHashMap<>();
+  private final List<Path> sockets = new ArrayList<>();
 
   /** Drafts stay open until their sync, as their mode may forbid to open them again. */
   private final Map<Step, FileChannel> unsynced = new ConcurrentHashMap<>();
@@ -84,7 +86,12 @@ public final class Copy {
     if (source.isSymbolicLink()) {
       add(new Step(Optional.of(from), to, FileKind.SYMLINK, 0));
     } else if (source.isOther() && links.length > 0) {
-      throw new CommandFailure(ExitCode.FAILED, from + " is no file, folder or link");
+      if (((int) Files.getAttribute(from, "unix:mode", links) & S_IFMT) != FileKind.SOCKET.type()) {
+        throw new CommandFailure(
+            ExitCode.FAILED,
+            from + " is a FIFO or a device: copy its folder with `cp -a` and `troupe fs mount`");
+      }
+      sockets.add(from);
     } else if (!source.isDirectory()) {
       add(new Step(Optional.of(from), to, FileKind.FILE, source.size()));
     } else if (options.recursive()) {
@@ -116,6 +123,14 @@ public final class Copy {
   /** Each folder comes before its contents. */
   public List<Step> steps() {
     return List.copyOf(steps.values());
+  }
+
+  /**
+   * Returns the sockets in the folders. As with tar, they are left out: a program makes its own.
+   */
+  @InternalApi
+  public List<Path> sockets() {
+    return List.copyOf(sockets);
   }
 
   /** Carries out the plan. */

@@ -56,6 +56,12 @@ public final class Progress implements AutoCloseable {
     }
   }
 
+  /** Prints a line that stays above the bar. */
+  @InternalApi
+  public void note(String text) {
+    screen.line(text);
+  }
+
   /** So many more bytes are through. */
   public void add(long bytes) {
     long now = done.addAndGet(bytes);

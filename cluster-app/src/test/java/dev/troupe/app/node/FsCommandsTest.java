@@ -81,8 +81,11 @@ class FsCommandsTest {
    * for this test's local folder.
    */
   private String troupe(int status, String line) {
+    return troupe(status, line, new StringWriter());
+  }
+
+  private String troupe(int status, String line, StringWriter err) {
     StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
     String[] words =
         Stream.concat(
                 Stream.of(line.split(" ")).map(word -> word.replace("~", here.toString())),
@@ -157,6 +160,23 @@ class FsCommandsTest {
     assertThat(Path.of(URI.create(here.toUri() + "back/caf%E9"))).hasContent("one");
     assertThat(Path.of(URI.create(here.toUri() + "back/caf%E8"))).hasContent("two");
     troupe(0, "fs rm -r /latin");
+  }
+
+  @Test
+  void aCopyLeavesSocketsOutAndRefusesAFifo() throws IOException {
+    FrangipaniNode node = FrangipaniNode.get(nodes.system(1));
+    SpecialCalls calls = new SpecialCalls(node.client());
+    Files.writeString(Files.createDirectory(node.files().getPath("/gpg")).resolve("key"), "mine");
+    node.client().await(fs -> calls.mknod("/gpg/agent", FileKind.SOCKET, 0600, 0));
+
+    StringWriter notes = new StringWriter();
+    troupe(0, "fs get -r /gpg ~/gpg", notes);
+    assertThat(notes.toString()).contains("/gpg/agent is a socket");
+    assertThat(FileTrees.children(here.resolve("gpg"))).containsExactly(here.resolve("gpg/key"));
+
+    node.client().await(fs -> calls.mknod("/gpg/pipe", FileKind.FIFO, 0600, 0));
+    assertThat(troupe(1, "fs get -r /gpg ~/again")).contains("/gpg/pipe is a FIFO", "cp -a");
+    troupe(0, "fs rm -r /gpg");
   }
 
   @Test
