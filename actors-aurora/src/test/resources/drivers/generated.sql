@@ -13,6 +13,7 @@ CREATE VIEW g_view AS SELECT * FROM g
 == values
 i {INTEGER 10}
 i + 0 {INTEGER 10}
+i {REAL 3.5}
 on_off {BOOLEAN false}
 r {REAL 2.0}
 r * 2 {REAL 4.5}
@@ -81,6 +82,7 @@ DELETE FROM g AS outermost WHERE # => SELECT id FROM g ORDER BY id
 -- Behind => stands the query that shows a write's effect.
 == whole
 UPDATE g SET i = {INTEGER 7}, on_off = {BOOLEAN true}, r = {REAL 0.25}, d = {REAL 1.5} => SELECT quote(i), quote(on_off), r, d FROM g
+UPDATE g SET i = {REAL 2.5} WHERE i <> {REAL 3.5} => SELECT quote(i) FROM g
 UPDATE g SET n = {INTEGER 9007199254740993}, m = {INTEGER 7} => SELECT quote(n), quote(m) FROM g
 UPDATE g SET s = {TEXT 1.50}, b = {BYTES 00ff5c}, ok = {BOOLEAN false} => SELECT quote(s), quote(b), quote(ok) FROM g
 UPDATE g SET s = {TEXT C:\tmp\\x} => SELECT s FROM g
@@ -103,3 +105,5 @@ SELECT count(*) OVER (ORDER BY i RANGE {INTEGER 7} PRECEDING) FROM g ORDER BY id
 SELECT id FROM g WHERE {BOOLEAN false} OR doc ->> 'zip' = {TEXT 9} AND doc ->> 'n' = {INTEGER 100}
 SELECT id FROM g WHERE (doc ->> 'zip', u) = ({TEXT 9}, {INTEGER 100})
 SELECT id FROM g WHERE (doc ->> 'zip', u) IN (VALUES ({TEXT 9}, {INTEGER 100}))
+SELECT coalesce(w IN (SELECT {TEXT 80331}), 2) + 0 FROM g ORDER BY id
+SELECT id FROM g WHERE {BYTES ff5c27} IN (b, NULL)

@@ -25,6 +25,12 @@ KINDS = {
 }
 
 
+# asyncpg declares no types, and sends only a value of the type that it was told. So a program casts
+# a parameter that would be text, and parses a string for a date.
+CASTS = {bool: "boolean", int: "bigint", float: "float8", bytes: "bytea", datetime.datetime: "timestamptz"}
+PARSERS = {"date": KINDS["DATE"], "timestamptz": KINDS["INSTANT"], "bytea": str.encode}
+
+
 def tagged(value):
     if value is None:
         return "null"
@@ -68,11 +74,24 @@ def with_psycopg(module, url, steps):
     connection.close()
 
 
+async def adapted(connection, sql, arguments):
+    told = (await connection.prepare(sql)).get_parameters()
+    values = list(arguments)
+    for i, value in enumerate(arguments):
+        if told[i].name == "text" and type(value) in CASTS:
+            sql = re.sub(rf"\${i + 1}\b", rf"+\g<0>::{CASTS[type(value)]}", sql)
+        elif told[i].name in PARSERS and isinstance(value, str):
+            values[i] = PARSERS[told[i].name](value)
+    return sql, values
+
+
 async def with_asyncpg(module, url, steps):
     async with module.create_pool(url) as pool, pool.acquire() as own:
         for sql, arguments in steps:
             async with contextlib.nullcontext(own) if has_transactions(steps) else pool.acquire() as connection:
                 try:
+                    if arguments and has_transactions(steps):
+                        sql, arguments = await adapted(connection, sql, arguments)
                     statement = await connection.prepare(sql)
                     rows = await statement.fetch(*arguments)
                     count = statement.get_statusmsg().split()[-1]

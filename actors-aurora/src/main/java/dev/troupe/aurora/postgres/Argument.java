@@ -43,6 +43,11 @@ record Argument(List<Object> forms, String remedy, Either either, Time time) {
         .orElseThrow();
   }
 
+  /** Its form of this class, or else its value. */
+  Object as(Class<?> kind) {
+    return forms.stream().filter(kind::isInstance).findFirst().orElse(value());
+  }
+
   /** Whether it needs no change of the statement. */
   boolean isPlain() {
     return forms.size() == 1 && remedy.isEmpty() && either == null && time == null;

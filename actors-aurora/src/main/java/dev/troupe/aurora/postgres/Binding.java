@@ -34,6 +34,8 @@ final class Binding {
   /** The number of the client's parameters. The others stand for literals. */
   private final int own;
 
+  private boolean inView;
+
   Binding(List<Argument> given, ParameterTypes types) {
     signature = types.signature;
     literals = types.literals;
@@ -55,6 +57,10 @@ final class Binding {
       return command;
     }
     String text = sql.statements().get(0);
+    inView = sql.tag().equals(Probe.VIEW);
+    if (inView) { // Native SQLite must read an export, and has none of our collations.
+      arguments.replaceAll(it -> new Argument(it.forms(), it.remedy(), it.either(), null));
+    }
     if (IntStream.range(0, arguments.size()).anyMatch(this::changesText)) {
       text = new Rewrite(arguments.size() > own ? literals.sql() : text, true).run();
       TokenEditor tokens = new TokenEditor(text);
@@ -76,7 +82,8 @@ final class Binding {
   /** The SQL for one of a parameter's forms. */
   private String sql(int parameter, Object form) {
     if (parameter > own) {
-      return Casts.literal(form);
+      // The plus tells later writes that the view does not depend on this text.
+      return (inView && form instanceof String ? "+" : "") + Casts.literal(form);
     } else if (Objects.equals(form, values.get(parameter - 1))) {
       return "?" + parameter;
     }
@@ -190,8 +197,12 @@ final class Binding {
     private String inAllForms(Comparison it) {
       List<Integer> places = withForms(it.operands());
       boolean ordersRows = !it.bounds().isEmpty() && !it.left().elements().isEmpty();
-      if (places.isEmpty() || ordersRows || it.operator().equals("CASE")) {
+      if (places.isEmpty() || ordersRows) {
         return "";
+      } else if (it.operator().equals("CASE")) {
+        Map<Integer, String> picks = new HashMap<>();
+        withForms(it.others().stream()).forEach(at -> picks.put(at, formOf(it.left(), at)));
+        return text(it, picks);
       } else if (!it.bounds().isEmpty()) {
         String all =
             it.bounds().stream().map(this::atEndOfForms).collect(Collectors.joining(" AND "));
@@ -204,15 +215,44 @@ final class Binding {
           .collect(Collectors.joining(it.negated() ? " AND " : " OR "));
     }
 
-    /** A range ends at the first or last of the forms that sort next to each other. */
-    private String atEndOfForms(Bound bound) {
-      return atEnd(bound.small(), bound.strict())
-          + (bound.strict() ? " < " : " <= ")
-          + atEnd(bound.great(), !bound.strict());
+    /** The SQL for the form of a parameter that equals a value, or else for its first. */
+    private String formOf(Operand value, int at) {
+      List<String> all =
+          argument(at).forms().stream().map(it -> sql(tokens.parameter(at), it)).toList();
+      return all.stream()
+          .map(it -> " WHEN " + it + " THEN " + it)
+          .collect(
+              Collectors.joining(
+                  "", "CASE " + text(value, Map.of()), " ELSE " + all.get(0) + " END"));
     }
 
-    private String atEnd(Operand side, boolean last) {
-      return text(side, chosen(withForms(Stream.of(side)), it -> it.outermost(last)));
+    /** A range ends at the first or last of the forms that sort next to each other. */
+    private String atEndOfForms(Bound bound) {
+      List<Integer> small = withBytes(bound.small());
+      if (small.isEmpty() == withBytes(bound.great()).isEmpty()) {
+        return text(bound, it -> it.outermost(bound.strict()), it -> it.outermost(!bound.strict()));
+      }
+      // Text sorts before all blobs, so each row is compared with the form that it has.
+      Function<Argument, Object> asText = it -> it.as(String.class);
+      Function<Argument, Object> asBytes = it -> it.as(byte[].class);
+      return "%s AND iif(typeof(%s) = 'blob', %s, %s)"
+          .formatted(
+              text(bound, asText, asBytes),
+              text(small.isEmpty() ? bound.small() : bound.great(), Map.of()),
+              text(bound, asBytes, asBytes),
+              text(bound, asText, asText));
+    }
+
+    private List<Integer> withBytes(Operand side) {
+      return places(
+          Stream.of(side), it -> it.forms().size() > 1 && it.as(byte[].class) instanceof byte[]);
+    }
+
+    private String text(
+        Bound it, Function<Argument, Object> small, Function<Argument, Object> great) {
+      return text(it.small(), chosen(withForms(Stream.of(it.small())), small))
+          + (it.strict() ? " < " : " <= ")
+          + text(it.great(), chosen(withForms(Stream.of(it.great())), great));
     }
   }
 }

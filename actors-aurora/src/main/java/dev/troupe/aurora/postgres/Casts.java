@@ -7,11 +7,14 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Translates {@code ::type} behind a literal or a parameter, which is how drivers write values.
  * Other casts are refused, because SQLite's round and fail differently. A CAST of such a value is
- * translated too where SQLite lacks the type, and would make 2024 of a date.
+ * translated too where SQLite lacks the type, and of any other it is refused: it would make 2024 of
+ * a date.
  */
 final class Casts {
   private static final Set<String> FURTHER_WORDS =
@@ -28,7 +31,7 @@ final class Casts {
     for (int at = 0; at < tokens.size(); at++) {
       if (tokens.text(at).equals("::")) {
         translate(at);
-      } else if (tokens.keyword(at).equals("CAST") && tokens.keyword(at + 3).equals("AS")) {
+      } else if (tokens.keyword(at).equals("CAST") && tokens.text(at + 1).equals("(")) {
         translateCall(at);
       }
     }
@@ -57,15 +60,26 @@ final class Casts {
   }
 
   private void translateCall(int at) {
-    int last = at + 4;
-    StringBuilder name = new StringBuilder(tokens.keyword(last));
-    while (FURTHER_WORDS.contains(tokens.keyword(++last))) {
-      name.append(' ').append(tokens.keyword(last));
+    int end = tokens.behind(at + 1) - 1;
+    int as = at + 2;
+    while (as < end && !tokens.keyword(as).equals("AS")) {
+      as = tokens.behind(as);
     }
-    boolean isValue = tokens.parameter(at + 2) > 0 || tokens.text(at + 2).startsWith("'");
-    if (isValue && tokens.text(last).equals(")") && name.toString().matches(FOREIGN + ".*")) {
-      SqlType type = type(name.toString());
-      tokens.replace(at, last, operand(at + 2, type) + collation(type));
+    String name =
+        IntStream.range(as + 1, end).mapToObj(tokens::keyword).collect(Collectors.joining(" "));
+    if (!name.matches(FOREIGN + ".*")) {
+      return;
+    }
+    boolean isValue =
+        tokens.parameter(at + 2) > 0 || tokens.keyword(at + 2).matches("(?s)'.*|NULL");
+    if (isValue && as == at + 3 && !name.contains("(")) {
+      SqlType type = type(name);
+      tokens.replace(at, end, operand(at + 2, type) + collation(type));
+    } else if (!name.startsWith("BOOL")) {
+      throw new PgError(
+          "0A000",
+          "SQLite has no type %s, and would make a number of the value; write date(), time(), datetime() or json(), or CAST it AS TEXT or AS BLOB"
+              .formatted(name));
     }
   }
 
@@ -102,11 +116,11 @@ final class Casts {
       if (parameters.computeIfAbsent(tokens.parameter(at), it -> type) != type) {
         throw new PgError("42P08", "the parameter " + token + " is cast to two types");
       }
-      return "CAST(" + token + " AS " + affinity(type) + ")";
+      return type == SqlType.UUID ? token : "CAST(" + token + " AS " + affinity(type) + ")";
     } else if (tokens.keyword(at).equals("NULL")) {
       return token;
     } else if (token.startsWith("'") && !tokens.keyword(at - 1).matches("[EX]")) {
-      return literal(value(token.substring(1, token.length() - 1).replace("''", "'"), type));
+      return literal(value(tokens.unquoted(at), type));
     } else if (token.matches("[0-9]+") && !tokens.text(at - 1).equals(".")) {
       return literal(value(token, type));
     }

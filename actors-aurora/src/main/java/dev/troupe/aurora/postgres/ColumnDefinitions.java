@@ -1,7 +1,9 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.types.SqlType;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Translates the parts of a new column that SQLite would accept with another meaning. */
 final class ColumnDefinitions {
@@ -20,6 +22,7 @@ final class ColumnDefinitions {
         .matches(TABLE)) {
       for (int name : columns(tokens)) {
         serial(tokens, name);
+        truthByDefault(tokens, name);
       }
     }
     return tokens.edited();
@@ -35,6 +38,25 @@ final class ColumnDefinitions {
       }
     }
     return List.of();
+  }
+
+  /** A quoted truth value would be stored as text. It stays so for a CHECK that names that text. */
+  private static void truthByDefault(TokenEditor tokens, int name) {
+    for (int at = name + 2;
+        tokens.keyword(name + 1).startsWith("BOOL") && !tokens.text(at).matches("|[,)]");
+        at = tokens.behind(at)) {
+      String token = tokens.text(at);
+      String text = token.replace("'", "");
+      if (tokens.keyword(at - 1).equals("DEFAULT")
+          && token.startsWith("'")
+          && Reading.BOOLEAN.matcher(text).matches()
+          && IntStream.range(0, tokens.size())
+              .allMatch(
+                  it ->
+                      !tokens.text(it).equals(token) || tokens.keyword(it - 1).equals("DEFAULT"))) {
+        tokens.replace(at, at, Casts.literal(Casts.value(text, SqlType.BOOLEAN)));
+      }
+    }
   }
 
   /** A SERIAL primary key becomes AUTOINCREMENT. Any other SERIAL would stay NULL. */

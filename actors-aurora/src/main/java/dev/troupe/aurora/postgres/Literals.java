@@ -24,7 +24,6 @@ record Literals(String sql, int before, List<String> texts) {
 
   private static final Pattern ZONED = Pattern.compile("(?s)\\d{4}-\\d\\d-\\d\\d.+");
   private static final Pattern CLOCK = Pattern.compile("\\d\\d?:\\d\\d[0-9:.]*+");
-  private static final Set<String> EQUALITY = Set.of("=", "IS", "IN");
 
   static Literals of(Command.Sql command) {
     String sql = command.statements().get(0);
@@ -33,15 +32,12 @@ record Literals(String sql, int before, List<String> texts) {
       return NONE;
     }
     TokenEditor tokens = new TokenEditor(sql);
-    List<Comparison> comparisons = Comparisons.of(tokens);
-    List<Operand> operands = operands(tokens, comparisons);
-    Set<Integer> equated = new HashSet<>();
-    operands(tokens, comparisons.stream().filter(it -> EQUALITY.contains(it.operator())).toList())
-        .forEach(it -> equated.addAll(it.values()));
+    List<Operand> operands = operands(tokens);
     Set<Integer> compared = new HashSet<>();
     operands.forEach(it -> compared.addAll(it.values()));
     Set<Integer> alone = new HashSet<>();
     operands.stream().filter(it -> it.first() == it.last()).forEach(it -> alone.add(it.first()));
+    boolean stores = command.tag().equals("INSERT") || command.tag().equals("UPDATE");
     List<String> texts = new ArrayList<>();
     // The target of ON CONFLICT must keep the text of its index.
     boolean inTarget = false;
@@ -52,17 +48,24 @@ record Literals(String sql, int before, List<String> texts) {
       } else if (token.equalsIgnoreCase("DO")) {
         inTarget = false;
       } else if (!inTarget
-          && token.length() > 2
+          && token.length() > 1
           && token.startsWith("'")
           && !(tokens.keyword(at - 1).equals("X") && tokens.touchesNext(at - 1))
           && !tokens.keyword(at + 1).equals("COLLATE")) {
-        String text = token.substring(1, token.length() - 1).replace("''", "'");
-        // A truth value is stored as written, since triggers, checks and indexes compare its text.
-        // A view takes no collation of ours, so its times stay text.
-        boolean typed =
-            Reading.BOOLEAN.matcher(text).matches()
-                ? equated.contains(at)
-                : !defines && mayHaveType(text, compared.contains(at), alone.contains(at));
+        String text = tokens.unquoted(at);
+        boolean typed;
+        if (Reading.BOOLEAN.matcher(text).matches()) {
+          typed = stores || compared.contains(at);
+        } else if (defines) { // A view takes no collation of ours, so only other spellings count.
+          typed = compared.contains(at) && isSpelled(text);
+        } else {
+          typed =
+              mayHaveType(text, compared.contains(at), alone.contains(at))
+                  || (tokens.size() <= Probe.SHORT
+                      && (alone.contains(at)
+                          ? isWord(tokens, at)
+                          : Reading.UUID.matcher(text).matches()));
+        }
         if (token.endsWith("'") && typed) {
           texts.add(text);
           tokens.replace(at, at, "?" + (command.parameters() + texts.size()));
@@ -72,10 +75,25 @@ record Literals(String sql, int before, List<String> texts) {
     return texts.isEmpty() ? NONE : new Literals(tokens.edited(), command.parameters(), texts);
   }
 
+  /**
+   * Any other operand may be bytes, or no number. SELECT 'a' IN t only asks, and SQLite's answer
+   * stands.
+   */
+  private static boolean isWord(TokenEditor tokens, int at) {
+    return !tokens.keyword(at).matches("'(-?INFINITY|NAN)'")
+        && !(tokens.keyword(at - 1).equals("SELECT") && tokens.keyword(at + 1).matches("IN|NOT"));
+  }
+
+  /** Whether it may be bytes or a time with a zone. */
+  private static boolean isSpelled(String text) {
+    return Reading.BYTES.matcher(text).matches()
+        || (ZONED.matcher(text).matches() && !Reading.LOCAL_TIME.matcher(text).matches());
+  }
+
   /** A comparison of constants alone, such as 1 = '1', keeps SQLite's answer. */
-  private static List<Operand> operands(TokenEditor tokens, List<Comparison> comparisons) {
+  private static List<Operand> operands(TokenEditor tokens) {
     List<Operand> all = new ArrayList<>();
-    for (Comparison it : comparisons) {
+    for (Comparison it : Comparisons.of(tokens)) {
       if (!it.operands()
           .allMatch(
               side ->
@@ -97,7 +115,7 @@ record Literals(String sql, int before, List<String> texts) {
     } else if (CLOCK.matcher(text).matches()) {
       return compared || text.charAt(1) == ':';
     } else if (Reading.UUID.matcher(text).matches()) {
-      return !Reading.uuid(text).equals(text);
+      return !text.matches("[0-9a-f]{8}(-[0-9a-f]++){4}");
     }
     return Reading.OTHER_TIME.matcher(text).matches()
         || Reading.BYTES.matcher(text).matches()

@@ -6,15 +6,16 @@ import static dev.troupe.aurora.postgres.Variables.TYPES;
 import java.util.Map;
 
 /**
- * Chooses the initial {@code type_style} and {@code postgres_types} of a login, so that programs
- * keep the forms of values on which they rely. Any client may set others.
+ * Chooses the types in which a login is told of parameters and results, since drivers decode them
+ * in ways that exclude each other. A text means the same under each, but for {@link
+ * TypeSettings.Style#JDBC}. Any client may set others.
  */
 final class LoginDefaults {
   private LoginDefaults() {}
 
   static Map<String, String> of(Map<String, String> startup) {
     if ("'utf-8'".equals(startup.get("client_encoding"))) { // asyncpg
-      return Map.of(STYLE, "numeric", TYPES, "on");
+      return Map.of(STYLE, "numeric");
     } else if ("ISO".equals(startup.get("datestyle")) && startup.containsKey("timezone")) {
       return Map.of(STYLE, "jdbc");
     }

@@ -48,7 +48,12 @@ final class ParameterTypes {
   /** Whether a value of this declared type depends on the signature. */
   static boolean needsSignature(int oid) {
     return switch (unlessOpen(oid)) {
-      case Parameters.UNSPECIFIED, Parameters.NUMERIC, Parameters.TEXT, Parameters.VARCHAR -> true;
+      case Parameters.UNSPECIFIED,
+          Parameters.NUMERIC,
+          Parameters.TEXT,
+          Parameters.VARCHAR,
+          Parameters.UUID_TYPE ->
+          true;
       default -> Parameters.isTemporal(oid);
     };
   }
@@ -76,11 +81,23 @@ final class ParameterTypes {
     Signature.Parameter place = signature.parameter(index);
     Style style = settings.get().style();
     boolean postgresTypes = settings.get().postgresTypes();
+    boolean whole = type == SqlType.INTEGER && place.has(Trait.STORED, Trait.COMPARED);
+    boolean takesSeveral =
+        type == SqlType.ANY
+            || (!type.isNumber() && type != SqlType.BLOB && place.has(Trait.MEETS_UNTYPED))
+            || (type == SqlType.TEXT && place.has(Trait.MOMENT))
+            || (!postgresTypes && type.isTemporal() && type != SqlType.DATE)
+            // A driver that is told int8 cuts 2.5, and refuses true.
+            || (!postgresTypes
+                && (whole || type == SqlType.BOOLEAN)
+                && !casts.containsKey(index + 1));
     boolean fraction =
         type == SqlType.NUMBER
             || place.has(Trait.WIDE)
             || (type == SqlType.INTEGER && place.has(Trait.FRACTION) && !place.has(Trait.STORED));
-    if (style == Style.JSON
+    if (style == Style.PLAIN && takesSeveral) {
+      return Parameters.CSTRING;
+    } else if (style == Style.JSON
         && (type == SqlType.ANY || type == SqlType.NONE)
         && !signature.parameters().isEmpty()) {
       return Parameters.JSON;
@@ -91,15 +108,6 @@ final class ParameterTypes {
     }
     ColumnType known =
         ColumnType.of(type, postgresTypes || (style == Style.PLAIN && type == SqlType.DATE));
-    boolean takesSeveral =
-        type == SqlType.ANY
-            || place.has(Trait.MEETS_UNTYPED)
-            || (type == SqlType.TEXT && place.has(Trait.MOMENT))
-            || (type.isTemporal() && known == null)
-            || (type == SqlType.BOOLEAN && !postgresTypes);
-    if (style == Style.PLAIN && takesSeveral) {
-      return Parameters.CSTRING;
-    }
     return known == null ? Parameters.TEXT : known.oid;
   }
 
@@ -112,7 +120,11 @@ final class ParameterTypes {
     boolean inferred = declared[index] == Parameters.UNSPECIFIED;
     int oid =
         told != null && (binary || told[index] == Parameters.JSON) ? told[index] : declared[index];
-    if (binary && oid == Parameters.UNSPECIFIED && (expected.isNumber() || expected.isTemporal())) {
+    if (binary && oid == Parameters.CSTRING && expected.isNumber()) {
+      oid = ColumnType.of(expected, false).oid; // from a client that goes by the column
+    } else if (binary
+        && oid == Parameters.UNSPECIFIED
+        && (expected.isNumber() || expected.isTemporal())) {
       throw new PgError(
           "42P18",
           "$%s is binary, but its place takes %s; declare its type, or CAST it AS BLOB"
@@ -131,11 +143,15 @@ final class ParameterTypes {
     } else if (inferred && oid == Parameters.JSON) {
       return Argument.ofForms(JsonArgument.forms(text));
     } else if (casts.containsKey(index + 1)) {
-      return Argument.of(Casts.value(text, expected));
+      return expected == SqlType.UUID
+          ? Reading.uuid(text)
+          : Argument.of(Casts.value(text, expected));
     } else if (oid == Parameters.NUMERIC && expected.isNumber()) {
       return Argument.of(Reading.number(text));
     } else if (oid != Parameters.UNSPECIFIED) {
-      return reading(index).declared(text, oid);
+      boolean asTold = inferred && Parameters.isTemporal(oid);
+      TypeSettings types = asTold ? settings.get().withPostgresTypes() : settings.get();
+      return new Reading(signature.parameter(index), types).declared(text, oid);
     }
     Argument argument = reading(index).untyped(text);
     return told != null && expected == SqlType.BLOB ? asTold(index, argument.value()) : argument;
@@ -145,7 +161,9 @@ final class ParameterTypes {
   private Argument asTold(int index, Object value) {
     if (value instanceof byte[] blob) {
       String text = new String(blob, 0, Math.min(blob.length, LONGEST_KEY), UTF_8);
+      // A range over both forms would begin before all blobs.
       return Arrays.equals(text.getBytes(UTF_8), blob)
+              && !signature.parameter(index).has(Trait.FRACTION)
           ? Argument.ofForms(List.of(blob, text))
           : Argument.of(blob);
     } else if (value instanceof String text) {

@@ -56,7 +56,7 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
             finish.accept(Literals.NONE, Signature.UNKNOWN);
           }
         };
-    boolean typed = WITH_ROWS.contains(sql.tag()) || sql.tag().equals(Probe.VIEW);
+    boolean typed = WITH_ROWS.contains(sql.tag()) || Probe.definesByQuery(sql);
     Literals literals = typed ? Literals.of(sql) : Literals.NONE;
     if (literals.texts().isEmpty()) {
       asItIs.run();
@@ -76,7 +76,7 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
         .exceptionally(Preparer::unlessMistaken);
   }
 
-  private static Optional<Signature> unlessMistaken(Throwable failure) {
+  static <T> Optional<T> unlessMistaken(Throwable failure) {
     if (!(failure.getCause() instanceof SqlException e && e.reason() == SqlException.Reason.SQL)) {
       throw new CompletionException(failure.getCause());
     } else if (e.getMessage().contains("variable")) { // more of them than SQLite takes

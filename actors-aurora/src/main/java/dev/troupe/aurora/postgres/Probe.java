@@ -19,17 +19,30 @@ record Probe(String sql, List<Integer> places, boolean hasResults) {
   /** Up to so many literals, each gets its own lookup of the form that a unique key has. */
   private static final int FEW = 200;
 
+  /** The tokens of a statement whose analysis is quick. */
+  static final int SHORT = 2_000;
+
+  /** Whether it is a view, or a table that a query fills. */
+  static boolean definesByQuery(Command.Sql sql) {
+    if (!sql.tag().equals("CREATE TABLE")) {
+      return sql.tag().equals(VIEW);
+    }
+    TokenEditor tokens = new TokenEditor(sql.statements().get(0));
+    return tokens.find("AS") < tokens.size();
+  }
+
   static Probe of(Literals literals, String tag) {
     Probe whole = new Probe(literals.sql(), List.of(), true);
     int count = literals.texts().size();
-    if (tag.equals(VIEW)) {
+    if (tag.startsWith("CREATE")) {
       TokenEditor tokens = new TokenEditor(literals.sql());
       return new Probe(
-          from(tokens, find(tokens, "AS") + 1),
+          from(tokens, tokens.find("AS") + 1),
           IntStream.range(0, literals.before() + count).boxed().toList(),
           false);
-    } else if (tag.equals("INSERT") && count > FEW && literals.before() == 0) {
-      return oneRow(new TokenEditor(literals.sql()), count, whole);
+    } else if (tag.equals("INSERT") && literals.before() == 0) {
+      TokenEditor tokens = new TokenEditor(literals.sql());
+      return count > FEW || tokens.size() > SHORT ? oneRow(tokens, count, whole) : whole;
     }
     return whole;
   }
@@ -37,7 +50,7 @@ record Probe(String sql, List<Integer> places, boolean hasResults) {
   /** The whole statement, unless each literal is a value of a row or stands behind the rows. */
   private static Probe oneRow(TokenEditor tokens, int count, Probe whole) {
     List<Integer> places = new ArrayList<>();
-    int first = find(tokens, "VALUES") + 1;
+    int first = tokens.find("VALUES") + 1;
     int end = first - 1;
     int width = 0;
     while ((end < first || tokens.text(end).equals(",")) && tokens.text(end + 1).equals("(")) {
@@ -66,15 +79,6 @@ record Probe(String sql, List<Integer> places, boolean hasResults) {
     return new Probe(tokens.edited(), places, true);
   }
 
-  /** The first such keyword outside parentheses, or else the end. */
-  private static int find(TokenEditor tokens, String keyword) {
-    int at = 0;
-    while (at < tokens.size() && !tokens.keyword(at).equals(keyword)) {
-      at = tokens.behind(at);
-    }
-    return at;
-  }
-
   private static String from(TokenEditor tokens, int first) {
     return first < tokens.size() ? tokens.edited(first, tokens.size() - 1, Map.of()) : "";
   }
@@ -87,7 +91,7 @@ record Probe(String sql, List<Integer> places, boolean hasResults) {
     List<Signature.Parameter> parameters =
         places.stream()
             .map(found::parameter)
-            .map(it -> new Signature.Parameter(it.type(), "", it.traits()))
+            .map(it -> new Signature.Parameter(it.type(), "", it.traits(), it.schemaTexts()))
             .toList();
     Signature results = hasResults ? found : Signature.UNKNOWN;
     return new Signature(results.columns(), parameters, results.results());

@@ -53,14 +53,21 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
   /** A parameter for which the client has declared no type. */
   Argument untyped(String text) {
     SqlType type = place.type();
+    boolean zoned = !type.isTemporal() && !type.isNumber() && Temporals.hasZone(text);
+    if (zoned && settings.style() == TypeSettings.Style.JDBC) {
+      return asTime(text, Parameters.UNSPECIFIED);
+    } else if (zoned
+        && type == SqlType.ANY
+        && !isTime()
+        && !Temporals.forms(text, Parameters.UNSPECIFIED).get(0).equals(text)) {
+      // SQLite's functions do not read this zone, so as a time it would be stored otherwise.
+      return new Argument(List.of(text), "%s::timestamptz", null, textOrder(text));
+    }
     Argument typed = typed(text).orElseGet(() -> unreadable(text));
     boolean truth = text.length() <= "false".length() && TRUTH.matcher(text).matches();
     // A column's affinity converts a number, but no truth value.
     boolean open =
         type == SqlType.ANY || (truth && type == SqlType.NONE && place.has(Trait.STORED));
-    if (settings.style() == TypeSettings.Style.JDBC && typed.isPlain() && Temporals.hasZone(text)) {
-      return Argument.ofForms(Temporals.forms(text, Parameters.UNSPECIFIED));
-    }
     if (mayBeBytes(text)) {
       return textOrBytes(text);
     } else if (!open && !place.has(Trait.MEETS_UNTYPED) && !type.isTemporal()) {
@@ -77,53 +84,91 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
 
   /** A quoted literal. As in SQLite, it stays text unless the type of its place reads it. */
   Argument literal(String text) {
+    boolean isValue = place.has(Trait.STORED, Trait.COMPARED);
     boolean typed =
-        place.has(Trait.STORED, Trait.COMPARED, Trait.MOMENT) || place.type() == SqlType.BOOLEAN;
+        isValue
+            || place.has(Trait.MOMENT)
+            || (place.type() == SqlType.BOOLEAN && !place.has(Trait.MAY_BE_TEXT));
     boolean mayStayText = place.type().isTemporal() || place.has(Trait.MEETS_UNTYPED);
-    if (place.has(Trait.STORED, Trait.COMPARED) && mayBeBytes(text)) {
+    if (isValue && mayBeBytes(text)) {
       return textOrBytes(text);
     } else if (!typed || (mayStayText && NUMBER.matcher(text).matches())) {
       return Argument.of(text);
     }
     boolean misleads =
         (isTime() && MOMENT.matcher(text).matches() && !LOCAL_TIME.matcher(text).matches())
-            || (place.type().isTemporal() && OTHER_TIME.matcher(text).matches());
+            || (place.type().isTemporal() && OTHER_TIME.matcher(text).matches())
+            || (place.type().isNumber() && !place.has(Trait.STORED, Trait.MOMENT));
     return typed(text)
         .map(it -> withSpelling(text, it))
         .orElseGet(() -> misleads ? unreadable(text) : Argument.of(text));
   }
 
-  /** Rows may have a literal as the text that it is, and must still be found. */
+  /** Rows and the schema may have a literal as the text that it is, and must still meet it. */
   private Argument withSpelling(String text, Argument read) {
     boolean compared = place.has(Trait.COMPARED);
+    Set<String> inSchema = place.schemaTexts();
     if (read.value() instanceof byte[] bytes) {
+      inSchema.stream()
+          .filter(BYTES.asMatchPredicate())
+          .findAny()
+          .ifPresent(Reading::refuseAsMissed);
       return compared ? Argument.ofForms(List.of(bytes, text)) : read;
     } else if (read.value() instanceof Number number) {
-      return BOOLEAN.matcher(text).matches() ? Argument.ofForms(List.of(text, number)) : read;
+      // A truth value keeps its text for a schema that looks for it.
+      boolean keeps = BOOLEAN.matcher(text).matches() && inSchema.contains(text);
+      return keeps ? Argument.ofForms(List.of(text, number)) : read;
     } else if (place.type().isTemporal()
         && !TimeCollation.FORM.matcher(text).matches()
         && (compared || !MOMENT.matcher(text).matches())) {
       // No collation reads this spelling, so no comparison is right for rows with it and without.
       throw invalid(text, "CAST it AS TEXT");
+    } else if (inSchema.contains(text) && !read.value().equals(text)) {
+      refuseAsMissed(text);
     }
     return read;
   }
 
+  private static void refuseAsMissed(String text) {
+    throw new PgError(
+        "42P18",
+        "a view, trigger, check or index compares the column with the text '"
+            + Parameters.shown(text)
+            + "', and would miss the converted value; write x'00' for bytes and +01:00 for a zone there,"
+            + " or, to store the text, CAST it AS TEXT");
+  }
+
   /** A field of COPY for a column of numbers or times. */
   static Object copied(String text, SqlType type) {
-    Reading it = new Reading(new Signature.Parameter(type, "", Set.of()), TypeSettings.PRINTED);
+    Reading it = new Reading(Signature.Parameter.of(type), TypeSettings.PRINTED);
     return it.typed(text).orElseThrow(() -> it.invalid(text, "COPY it into a TEXT column")).value();
   }
 
   /** A value that the client has declared as text or as a time. */
   Argument declared(String text, int oid) {
-    if (!Parameters.isTemporal(oid)) {
-      boolean zoned = isTime() && Temporals.hasZone(Temporals.respelled(text, moment()).orElse(""));
-      return zoned ? time(text, oid).orElseThrow() : Argument.of(text);
+    if (Parameters.isTemporal(oid)) {
+      return place.type().isNumber() ? unreadable(text) : asTime(text, oid);
+    } else if (oid == Parameters.UUID_TYPE || place.type() == SqlType.UUID) {
+      return uuid(text);
     }
-    return place.type().isNumber()
-        ? unreadable(text)
-        : time(text, oid).orElseGet(() -> Argument.ofForms(Temporals.forms(text, oid)));
+    boolean zoned = isTime() && Temporals.hasZone(Temporals.respelled(text, moment()).orElse(""));
+    return zoned ? time(text, oid).orElseThrow() : Argument.of(text);
+  }
+
+  /** A time is compared by its time even with a column of text. */
+  private Argument asTime(String text, int oid) {
+    return new Reading(place.with(Trait.MOMENT), settings)
+        .time(text, oid)
+        .orElseGet(() -> Argument.ofForms(Temporals.forms(text, oid)));
+  }
+
+  /** Null unless it may be a time that bounds a column of text or without a type. */
+  private Argument.Time textOrder(String text) {
+    boolean bounds =
+        place.has(Trait.COMPARED) && place.has(Trait.FRACTION) && !place.has(Trait.STORED);
+    return bounds && MOMENT.matcher(text).matches() && Temporals.hasZone(text)
+        ? new Argument.Time(text, TimeCollation.TROUPE_TIME_TEXT.clause())
+        : null;
   }
 
   private boolean mayBeBytes(String text) {
@@ -150,18 +195,23 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
       return Optional.of(Argument.of(Parameters.ofText(Parameters.BYTEA, text)));
     } else if (type == SqlType.BLOB && place.has(Trait.COMPARED)) {
       return Optional.of(Argument.ofForms(List.of(text, text.getBytes(UTF_8))));
-    } else if (type == SqlType.UUID && UUID.matcher(text).matches()) {
-      // It is stored as it came, because rows that refer to it may have that spelling.
-      return Optional.of(Argument.ofForms(Stream.<Object>of(text, uuid(text)).distinct().toList()));
+    } else if (type == SqlType.UUID) {
+      return Optional.of(uuid(text));
     }
-    return Optional.of(Argument.of(text));
+    return Optional.of(new Argument(List.of(text), "", null, textOrder(text)));
   }
 
-  /** The spelling that PostgreSQL prints. */
-  static String uuid(String text) {
-    return text.toLowerCase(Locale.ROOT)
-        .replaceAll("[-{}]", "")
-        .replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
+  /** It is stored as it came, because rows that refer to it may have that spelling. */
+  static Argument uuid(String text) {
+    if (!UUID.matcher(text).matches()) {
+      return Argument.of(text);
+    }
+    String lower =
+        text.toLowerCase(Locale.ROOT)
+            .replaceAll("[-{}]", "")
+            .replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
+    return Argument.ofForms(
+        Stream.<Object>of(text, lower, lower.toUpperCase(Locale.ROOT)).distinct().toList());
   }
 
   private Argument unreadable(String text) {
@@ -235,7 +285,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     SqlType type = place.type();
     boolean dropsZone =
         oid == Parameters.UNSPECIFIED
-            && settings.postgresTypes()
+            && settings.readsAsPostgres()
             && type == SqlType.TIMESTAMP
             && settings.storedZone() != TimeCollation.TROUPE_TIME_UTC;
     List<Object> forms =
@@ -271,7 +321,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     SqlType type = place.type();
     if (!zoned) {
       boolean utc =
-          (settings.postgresTypes() && type != SqlType.DATE)
+          (settings.readsAsPostgres() && type != SqlType.DATE)
               || (type == SqlType.TIMESTAMPTZ && !settings.hasOwnZone());
       return utc ? TimeCollation.TROUPE_TIME_UTC : TimeCollation.TROUPE_TIME_LOCAL;
     } else if (type == SqlType.TIMESTAMPTZ

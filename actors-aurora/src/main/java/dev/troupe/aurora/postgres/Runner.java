@@ -132,6 +132,7 @@ final class Runner {
                           describing,
                           () -> ran(portal, sql, result, describing, last))));
     }
+    new MissedRows(session, steps).refuse(sql);
     // A write whose rows may yet be refused must not have committed by then.
     boolean mayBeRefused =
         sql.kind() == Kind.WRITE
@@ -264,11 +265,15 @@ final class Runner {
   }
 
   private void copyOut(String query, CopyOut lines, boolean last) {
-    Statement statement = Statement.untyped(query);
-    Portal portal = new Portal(statement, List.of(), Formats.TEXT, 0);
-    prepared.add("", portal);
-    replies.copyOut(lines);
-    run(portal, Describe.ROWS, 0, last);
+    Consumer<Statement> send =
+        statement -> {
+          statement.results = new ResultTypes(Signature.UNKNOWN, TypeSettings.PRINTED);
+          Portal portal = new Portal(statement, List.of(), Formats.TEXT, 0);
+          prepared.add("", portal);
+          replies.copyOut(lines);
+          run(portal, Describe.ROWS, 0, last);
+        };
+    new Preparer(session, steps, variables, transaction).prepare("", query, new int[0], send);
   }
 
   boolean isCopying() {

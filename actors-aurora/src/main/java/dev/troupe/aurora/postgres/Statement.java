@@ -38,7 +38,7 @@ final class Statement {
     bytes = 512 + 6L * text.length() + 8L * parameters.count() + lookups;
   }
 
-  /** One without parameters, whose rows are only printed, as by COPY. */
+  /** One without parameters, which is not compiled before it runs. */
   static Statement untyped(String text) {
     return new Statement(
         text,

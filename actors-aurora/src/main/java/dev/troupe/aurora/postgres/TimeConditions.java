@@ -3,6 +3,7 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
 import dev.troupe.aurora.types.TimeCollation;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,13 +22,35 @@ record TimeConditions(TokenEditor tokens) {
     if (!sql.contains(TimeCollation.PREFIX)) {
       return sql;
     }
-    TokenEditor tokens = new TokenEditor(sql);
+    TokenEditor tokens = new TokenEditor(passedOn(new TokenEditor(sql)));
     TimeConditions conditions = new TimeConditions(tokens);
     for (Comparison it : Comparisons.of(tokens)) {
       it.operands()
           .filter(TimeConditions::isTime)
           .findFirst()
           .ifPresent(time -> conditions.complete(it, time));
+    }
+    return tokens.edited();
+  }
+
+  /** A subquery that selects a time by its name, as from a WITH, would lose the collation. */
+  private static String passedOn(TokenEditor tokens) {
+    Map<String, String> byName = new HashMap<>();
+    for (int at = 0; at < tokens.size(); at++) {
+      if (tokens.text(at).startsWith(TimeCollation.PREFIX) && tokens.keyword(at + 1).equals("AS")) {
+        byName.put(tokens.keyword(at + 2), tokens.text(at));
+      }
+    }
+    for (int at = 0; !byName.isEmpty() && at < tokens.size(); at++) {
+      int name = at + (tokens.text(at + 2).equals(".") ? 3 : 1);
+      String collation = byName.get(tokens.keyword(name));
+      if (collation != null
+          && tokens.text(at - 1).equals("(")
+          && tokens.keyword(at).equals("SELECT")
+          && tokens.keyword(name + 1).equals("FROM")) {
+        tokens.replace(
+            name, name, "%1$s COLLATE %2$s AS %1$s".formatted(tokens.text(name), collation));
+      }
     }
     return tokens.edited();
   }

@@ -96,6 +96,27 @@ final class TokenEditor {
     return firsts;
   }
 
+  /** The first such keyword outside parentheses, or else the end. */
+  int find(String keyword) {
+    int at = 0;
+    while (at < size() && !keyword(at).equals(keyword)) {
+      at = behind(at);
+    }
+    return at;
+  }
+
+  String unquoted(int at) {
+    return unquoted(text(at));
+  }
+
+  static String unquoted(String token) {
+    if (token.length() < 2 || "'\"`[".indexOf(token.charAt(0)) < 0) {
+      return token;
+    }
+    String quote = token.substring(0, 1);
+    return token.substring(1, token.length() - 1).replace(quote + quote, quote);
+  }
+
   String keyword(int at) {
     return text(at).toUpperCase(Locale.ROOT);
   }

@@ -304,11 +304,7 @@ final class Translation {
 
   /** Without its quotes. */
   private String word() {
-    String token = token();
-    String quote = token.substring(0, 1);
-    return token.length() < 2 || !"'\"`[".contains(quote)
-        ? token
-        : token.substring(1, token.length() - 1).replace(quote + quote, quote);
+    return TokenEditor.unquoted(token());
   }
 
   private String token() {

@@ -16,7 +16,7 @@ record TypeSettings(Style style, String dates, TimeCollation storedZone, boolean
   /** The values of {@code type_style}. */
   enum Style {
     PLAIN,
-    /** Every parameter that is a number or a truth value is described as numeric. */
+    /** Values have PostgreSQL's types, and parameters that are numbers or truth values numeric. */
     NUMERIC,
     /** Parameters and results without a type are described as JSON, which tells 7 from "7". */
     JSON,
@@ -28,7 +28,16 @@ record TypeSettings(Style style, String dates, TimeCollation storedZone, boolean
 
   /** Whether dates, times and UUIDs have PostgreSQL's types, as parameters and as results. */
   boolean postgresTypes() {
+    return readsAsPostgres() || (style == Style.NUMERIC && dates.equals("auto"));
+  }
+
+  /** Whether a TIMESTAMP drops a zone, and is in UTC. Only the client's own setting says so. */
+  boolean readsAsPostgres() {
     return dates.equals("on");
+  }
+
+  TypeSettings withPostgresTypes() {
+    return new TypeSettings(style, "on", storedZone, hasOwnZone);
   }
 
   /** Whether results that are dates or timestamps have their types. */

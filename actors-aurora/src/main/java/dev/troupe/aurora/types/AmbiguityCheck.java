@@ -40,7 +40,18 @@ public final class AmbiguityCheck {
 
   /** Compares two texts in UTF-8. A collation has no way to fail by itself. */
   public int compare(TimeCollation collation, byte[] left, byte[] right) {
-    return collation.compare(left, right, this::lacksZone);
+    return collation.compare(
+        left,
+        right,
+        collation == TimeCollation.TROUPE_TIME_TEXT ? this::sortsTwoWays : this::lacksZone);
+  }
+
+  private void sortsTwoWays(String both) {
+    refusal =
+        "'"
+            + both
+            + "' sort otherwise as text than as times, and the column is text;"
+            + " CAST it, as CAST(value AS TEXT) or CAST(value AS TIMESTAMPTZ)";
   }
 
   private void lacksZone(String time) {

@@ -138,9 +138,21 @@ final class DataFlow {
       case "Function", "PureFunc", "AggStep" -> call(new FunctionCall(op));
       case "MakeRecord" -> record(op.p2(), index -> read(op, op.p1() + index));
       case "RowData", "SorterData" -> cursor(op);
-      case "Column" -> value(SqlType.NONE, () -> List.of(field(cursor(op), op.p2())));
+      case "Column" ->
+          value(
+              SqlType.NONE,
+              () -> looksForNull(op) ? List.of() : List.of(field(cursor(op), op.p2())));
       default -> value(SqlType.INTEGER); // rowids, counts and bits
     };
+  }
+
+  /** IN reads its list's first value over a 0, only to learn whether the list has a NULL. */
+  private boolean looksForNull(Instruction op) {
+    Instruction before = program.instructions.get(Math.max(0, op.address() - 2));
+    return op.p5() != 0
+        && before.is("Integer")
+        && before.p2() == op.p3()
+        && program.instructions.get(op.address() - 1).is("Rewind");
   }
 
   static SqlType affinity(int letter) {

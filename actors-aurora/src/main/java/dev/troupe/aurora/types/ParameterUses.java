@@ -34,6 +34,7 @@ final class ParameterUses {
   private final List<Use> uses = new ArrayList<>();
   private final Map<Integer, Map<Role, Set<SqlType>>> met = new HashMap<>();
   private final Map<Integer, Set<Trait>> traits = new HashMap<>();
+  private final Map<Integer, Set<String>> schemaTexts = new HashMap<>();
   private final Map<Integer, Integer> keyFields = new HashMap<>();
 
   ParameterUses(DataFlow flow) {
@@ -51,7 +52,10 @@ final class ParameterUses {
       value.type = value.isParameter() ? inResults(value.constant.p1()) : value.type;
     }
     return IntStream.rangeClosed(1, count)
-        .mapToObj(it -> new Signature.Parameter(type(it), lookups.of(it), traits(it)))
+        .mapToObj(
+            it ->
+                new Signature.Parameter(
+                    type(it), lookups.of(it), traits(it), schemaTexts.getOrDefault(it, Set.of())))
         .toList();
   }
 
@@ -222,6 +226,12 @@ final class ParameterUses {
       int parameter = origin.constant.p1();
       met.get(parameter).computeIfAbsent(role, it -> EnumSet.noneOf(SqlType.class)).add(type);
       noteTraits(use, type, traits(parameter));
+      Schema.Column column = use.model().column;
+      if (column != null
+          && use.traits().contains(Trait.STORED)
+          && !column.schemaTexts().isEmpty()) {
+        schemaTexts.put(parameter, column.schemaTexts());
+      }
     }
   }
 

@@ -30,6 +30,7 @@ final class Schema {
    *
    * @param converts whether its affinity stores "7" and 7 alike
    * @param lends the traits of a parameter that meets it
+   * @param schemaTexts see {@link SchemaTexts}; empty for a column of text
    */
   record Column(
       String table,
@@ -37,7 +38,8 @@ final class Schema {
       String collation,
       SqlType type,
       boolean converts,
-      Set<Trait> lends) {}
+      Set<Trait> lends,
+      Set<String> schemaTexts) {}
 
   private final Database database;
   private final Map<Integer, List<Column>> byRootPage = new HashMap<>();
@@ -61,6 +63,7 @@ final class Schema {
 
   private List<Column> read(Object name, Object table, int rootPage) {
     List<List<Object>> indexed = database.rows(INDEX, name, table);
+    SchemaTexts texts = new SchemaTexts(database, (String) table);
     List<Column> columns = new ArrayList<>();
     for (List<Object> row : indexed.isEmpty() ? database.rows(TABLE, table) : indexed) {
       String declaration = (String) row.get(1);
@@ -76,7 +79,10 @@ final class Schema {
               quoted(row.get(2)),
               value.type,
               converts,
-              value.lends));
+              value.lends,
+              row.get(0) == null || value.type == SqlType.TEXT
+                  ? Set.of()
+                  : texts.comparedWith((String) row.get(0))));
     }
     return columns;
   }

@@ -25,9 +25,22 @@ public record Signature(
    *
    * @param lookup a query for the stored value that equals it, with the statement's parameters;
    *     empty unless the statement seeks it in a column, or stores it as a unique key
+   * @param schemaTexts the quoted texts with which the schema compares the column that stores it
    */
   @InternalApi
-  public record Parameter(SqlType type, String lookup, Set<Trait> traits) {
+  public record Parameter(SqlType type, String lookup, Set<Trait> traits, Set<String> schemaTexts) {
+    /** A parameter that has no more than a type. */
+    public static Parameter of(SqlType type) {
+      return new Parameter(type, "", Set.of(), Set.of());
+    }
+
+    /** Adds a trait. */
+    public Parameter with(Trait trait) {
+      Set<Trait> all = EnumSet.of(trait);
+      all.addAll(traits);
+      return new Parameter(type, lookup, all, schemaTexts);
+    }
+
     /** Whether any of its uses has one of these traits. */
     public boolean has(Trait... wanted) {
       return Stream.of(wanted).anyMatch(traits::contains);
@@ -55,9 +68,7 @@ public record Signature(
 
   /** Counts from 0. */
   public Parameter parameter(int index) {
-    return index < parameters.size()
-        ? parameters.get(index)
-        : new Parameter(SqlType.NONE, "", Set.of());
+    return index < parameters.size() ? parameters.get(index) : Parameter.of(SqlType.NONE);
   }
 
   /** Counts from 0. */
@@ -89,12 +100,14 @@ public record Signature(
 
   /** Nodes before format 5 know only the first four fields. */
   private static List<Object> row(Parameter it) {
-    return List.of(
-        it.type().name(),
-        it.lookup(),
-        it.has(Trait.MEETS_UTC) ? 1L : 0L,
-        it.has(Trait.DIVIDES) ? 1L : 0L,
-        it.traits().stream().map(Trait::name).collect(Collectors.joining(" ")));
+    Stream<Object> fixed =
+        Stream.of(
+            it.type().name(),
+            it.lookup(),
+            it.has(Trait.MEETS_UTC) ? 1L : 0L,
+            it.has(Trait.DIVIDES) ? 1L : 0L,
+            it.traits().stream().map(Trait::name).collect(Collectors.joining(" ")));
+    return Stream.concat(fixed, it.schemaTexts().stream()).toList();
   }
 
   private static Parameter parameterOf(List<Object> row) {
@@ -111,7 +124,8 @@ public record Signature(
       }
     }
     boolean mayBeObserved = row.size() == 4 && type(row) == SqlType.NONE;
-    return new Parameter(mayBeObserved ? SqlType.ANY : type(row), "" + row.get(1), traits);
+    Set<String> texts = row.stream().skip(5).map(Object::toString).collect(Collectors.toSet());
+    return new Parameter(mayBeObserved ? SqlType.ANY : type(row), "" + row.get(1), traits, texts);
   }
 
   private static SqlType type(List<Object> row) {

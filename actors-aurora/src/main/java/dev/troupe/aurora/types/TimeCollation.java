@@ -23,7 +23,9 @@ public enum TimeCollation {
   /**
    * As the local one, but the statement fails if a time of SQLite's clock sorts otherwise in UTC.
    */
-  TROUPE_TIME_CHECKED;
+  TROUPE_TIME_CHECKED,
+  /** For a column of text: by the bytes, but the statement fails if the times sort otherwise. */
+  TROUPE_TIME_TEXT;
 
   /** The start of all names. */
   public static final String PREFIX = "TROUPE_TIME_";
@@ -48,7 +50,7 @@ public enum TimeCollation {
     return " COLLATE " + name();
   }
 
-  /** Compares two texts in UTF-8, and reports a time whose missing zone decides the order. */
+  /** Compares two texts in UTF-8, and reports a time whose reading decides the order. */
   int compare(byte[] left, byte[] right, Consumer<String> onAmbiguous) {
     Timestamp one = parse(left);
     Timestamp other = parse(right);
@@ -56,7 +58,14 @@ public enum TimeCollation {
       return Arrays.compareUnsigned(left, right);
     }
     int inUtc = one.utc().compareTo(other.utc());
-    if (this == TROUPE_TIME_UTC || (one.zone() != null && other.zone() != null)) {
+    if (this == TROUPE_TIME_TEXT) {
+      int asText = Arrays.compareUnsigned(left, right);
+      if (Integer.signum(asText) != Integer.signum(inUtc)) {
+        onAmbiguous.accept(
+            new String(left, ISO_8859_1) + "' and '" + new String(right, ISO_8859_1));
+      }
+      return asText;
+    } else if (this == TROUPE_TIME_UTC || (one.zone() != null && other.zone() != null)) {
       return inUtc;
     }
     int local = one.local().compareTo(other.local());

@@ -166,13 +166,29 @@ class DifferentialTest {
   @MethodSource("drivers")
   @EnabledIfSystemProperty(named = "differential.cases", matches = ".+")
   void soAreTheCasesOfAFolder(String driver) throws Exception {
-    // asyncpg itself refuses all but a string for a place without a type.
-    double leastRight = driver.equals("asyncpg") ? 0.6 : 0.85;
-    judge(
-        driver,
-        "folder",
-        Cases.read(Path.of(System.getProperty("differential.cases"))),
-        leastRight);
+    judge(driver, "folder", Cases.read(Path.of(System.getProperty("differential.cases"))), 0.85);
+  }
+
+  /** So run.py adapts such arguments of the cases, as an asyncpg program must for either server. */
+  @Test
+  void asyncpgItselfRefusesAValueOfAnotherTypeThanItWasTold() throws Exception {
+    List<Step> work =
+        List.of(
+            step("SELECT '{}'::json ->> 'n' > $1", Work.Kind.INTEGER, "8"),
+            step("SELECT '{}'::json ->> 'on' = $1", Work.Kind.BOOLEAN, "true"),
+            step("SELECT $1", Work.Kind.BYTES, "00"),
+            step("SELECT $1", Work.Kind.INSTANT, "2024-03-01T09:00:00Z"),
+            step("SELECT $1::date", Work.Kind.TEXT, "2024-03-02"),
+            step("SELECT $1::bytea", Work.Kind.TEXT, "ab"));
+    for (String url : List.of(postgres.url(), sqlUrl)) {
+      assertThat(run("asyncpg", url, work))
+          .hasSameSizeAs(work)
+          .allMatch(it -> it.failed() && it.message().contains("invalid input for query argument"));
+    }
+  }
+
+  private static Step step(String sql, Work.Kind kind, String text) {
+    return new Step("portable", sql, List.of(new Work.Argument(kind, text)));
   }
 
   /** Prints a row of the table, and leaves the refusals in {@code target}. */

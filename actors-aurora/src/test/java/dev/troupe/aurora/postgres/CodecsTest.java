@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,7 +48,7 @@ class CodecsTest {
   @ParameterizedTest
   @ValueSource(strings = {"007", "+1", "1.", ".5", "0x1f", " 1", "True story"})
   void textThatNoProgramPrintsForANumberNeedsNoCast(String text) {
-    var open = new Signature.Parameter(SqlType.ANY, "", Set.of());
+    var open = Signature.Parameter.of(SqlType.ANY);
     assertThat(new Reading(open, TypeSettings.PRINTED).untyped(text)).isEqualTo(Argument.of(text));
   }
 

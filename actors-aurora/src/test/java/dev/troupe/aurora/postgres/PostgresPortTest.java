@@ -46,7 +46,7 @@ class PostgresPortTest {
             SQLException.class, e -> assertThat(e.getSQLState()).as("%s", e).isEqualTo(state));
   }
 
-  private static Socket send(PostgresPort port, Frames frames) throws IOException {
+  static Socket send(PostgresPort port, Frames frames) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port.port());
     socket.getOutputStream().write(frames.bytes());
     return socket;

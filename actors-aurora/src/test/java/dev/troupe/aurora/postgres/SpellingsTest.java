@@ -3,21 +3,16 @@ package dev.troupe.aurora.postgres;
 import static dev.troupe.aurora.postgres.PostgresPortTest.assertState;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.aurora.port.Ports;
-import dev.troupe.aurora.session.MemoryAurora;
-import dev.troupe.net.users.Users;
+import dev.troupe.aurora.SqlSession;
 import java.io.IOException;
 import java.io.StringReader;
-import java.sql.Connection;
+import java.io.StringWriter;
+import java.net.Socket;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
-import java.util.ArrayList;
+import java.time.OffsetDateTime;
 import java.util.Collections;
-import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,51 +23,18 @@ import org.postgresql.PGConnection;
 
 /** A value means the same in each of PostgreSQL's spellings, wherever a client writes it. */
 @Timeout(120)
-class SpellingsTest {
-  private static MemoryAurora aurora;
-  private static PostgresPort port;
-  private static Connection db;
-
-  @BeforeAll
-  static void start() throws Exception {
-    aurora = MemoryAurora.start("");
-    port = new PostgresPort(aurora.client(), new Users(), Ports.settings(""), 0);
-    db = PostgresPortTest.connect(port, "db");
-  }
-
-  @AfterAll
-  static void stop() throws SQLException {
-    db.close();
-    port.close();
-    aurora.close();
-  }
-
+class SpellingsTest extends OnePort {
   @BeforeEach
   void fill() throws SQLException {
     run(
         """
-        DROP TABLE IF EXISTS t;
+        RESET ALL; DROP TABLE IF EXISTS t; DROP VIEW IF EXISTS v;
         CREATE TABLE t (id INT, day DATE, at TIMESTAMP, opens TIME, ok BOOLEAN DEFAULT 'true',
           u UUID UNIQUE, b BLOB, s TEXT);
         INSERT INTO t VALUES
           (1, '2024-03-01', '2024-03-01 00:00:00', '09:00:00', 1, 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11', x'6162', 'no'),
           (2, '2024-12-24', '2024-03-01T08:30:00', '10:30', 0, NULL, x'00', 'now')
         """);
-  }
-
-  /** Gives the first column. Arguments are sent without types. */
-  private static List<Object> run(String sql, String... arguments) throws SQLException {
-    List<Object> values = new ArrayList<>();
-    try (PreparedStatement statement = db.prepareStatement(sql)) {
-      for (int i = 0; i < arguments.length; i++) {
-        statement.setObject(i + 1, arguments[i], Types.OTHER);
-      }
-      ResultSet rows = statement.execute() ? statement.getResultSet() : null;
-      while (rows != null && rows.next()) {
-        values.add(rows.getObject(1));
-      }
-    }
-    return values;
   }
 
   @ParameterizedTest
@@ -95,6 +57,10 @@ class SpellingsTest {
           at > CAST(? AS TIMESTAMP)  | 2024-03-01 08:00                     | [2]
           ok = CAST(? AS BOOLEAN)    | true                                 | [1]
           b = CAST(? AS BYTEA)       | ab                                   | [1]
+          b = ?                      | ab                                   | [1]
+          b < ?                      | aa                                   | [2]
+          b NOT BETWEEN x'' AND ?    | aa                                   | [1]
+          ok > ?                     | false                                | [1]
           s = ?                      | no                                   | [1]
           s = ?                      | now                                  | [2]
           at < datetime(?)           | now                                  | [1, 2]
@@ -121,10 +87,79 @@ class SpellingsTest {
   }
 
   @Test
-  void aParameterStoresATruthValueAsANumber() throws SQLException {
+  void aTruthValueIsStoredAsANumber() throws SQLException {
     assertThat(
             run("INSERT INTO t (id, ok) VALUES (?, ?) RETURNING quote(id) || quote(ok)", "t", "f"))
         .containsExactly("10");
+    run("INSERT INTO t (id, ok, s) VALUES (3, 'true', 'true'); INSERT INTO t (id) VALUES (4)");
+    run("UPDATE t SET ok = CASE id WHEN 2 THEN 'yes' ELSE 'off' END WHERE id < 3");
+
+    assertThat(run("SELECT id, s FROM t WHERE ok ORDER BY id"))
+        .containsExactly(2L, "now", 3L, "true", 4L, null);
+  }
+
+  @Test
+  void rowsOfBothFormsMeetALiteralInEveryQuery() throws Exception {
+    run("INSERT INTO t (id, ok, b) VALUES (3, 'true' || '', '\\x01' || ''), (4, 0, '\\xff' || '')");
+    run("DROP TABLE IF EXISTS part; CREATE TABLE part AS SELECT id FROM t WHERE ok = 'true'");
+    StringWriter copied = new StringWriter();
+    db.unwrap(PGConnection.class)
+        .getCopyAPI()
+        .copyOut("COPY (SELECT id FROM t WHERE ok = 'true' ORDER BY id) TO STDOUT", copied);
+
+    assertThat(copied).hasToString("1\n3\n");
+    assertThat(run("SELECT id FROM part ORDER BY id")).containsExactly(1L, 3L);
+    assertThat(run("SELECT id FROM t WHERE CASE ok WHEN 'true' THEN 1 END"))
+        .containsExactly(1L, 3L);
+    assertThat(run("SELECT id FROM t WHERE b < '\\x10' ORDER BY id")).containsExactly(2L, 3L);
+    assertThat(run("SELECT id FROM t WHERE '\\x10' <= b ORDER BY id")).containsExactly(1L, 4L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"id <> 'abc'", "id NOT IN (1, '')", "'2024-03-01' > id", "ok <> 'maybe'"})
+  void aLiteralThatIsNoNumberIsNotComparedWithOne(String condition) throws SQLException {
+    assertState("22P02", () -> run("DELETE FROM t WHERE " + condition));
+    assertThat(run("SELECT id FROM t WHERE id <> CAST('abc' AS TEXT) AND coalesce(id, '') <> ''"))
+        .containsExactly(1L, 2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"at AS DATE", "min(s) AS TIMESTAMP(3)", "s || '' AS UUID", "s AS JSON"})
+  void aCastThatWouldMakeANumberIsRefused(String cast) {
+    assertState("0A000", () -> run("SELECT CAST(" + cast + ") FROM t"));
+  }
+
+  @Test
+  void aUuidFindsItsKeyInUpperCase() throws SQLException {
+    UUID key = UUID.fromString("b0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11");
+    run("UPDATE t SET u = upper('" + key + "') WHERE id = 2");
+    PreparedStatement declared = db.prepareStatement("DELETE FROM t WHERE u <> ?");
+    declared.setObject(1, key);
+
+    assertThat(declared.executeUpdate()).isOne();
+    assertThat(
+            run(
+                "SELECT id FROM t WHERE u = ? AND u = ?::uuid AND u = '" + key + "'",
+                "" + key,
+                "" + key))
+        .containsExactly(2L);
+    assertState("23505", () -> run("INSERT INTO t (u) VALUES ('" + key + "')"));
+  }
+
+  @Test
+  void aTimeInAColumnOfTextIsOrderedByItsTypeOrRefused() throws SQLException {
+    String ten = "2024-03-01 10:00:00 +0100";
+    String earlier = "SELECT id FROM t WHERE s < ";
+    run("UPDATE t SET s = iif(id = 1, '2024-03-01 08:30:00', '2024-03-01 09:30:00')");
+    PreparedStatement declared = db.prepareStatement("DELETE FROM t WHERE s < ?");
+    declared.setObject(1, OffsetDateTime.parse("2024-03-01T10:00+01:00"));
+
+    assertState("0A000", () -> run(earlier + "'" + ten + "'"));
+    assertThat(run(earlier + "'2024-03-01 09:00:00Z'")).containsExactly(1L);
+    assertThat(run(earlier + "CAST('" + ten + "' AS TEXT)")).containsExactly(1L, 2L);
+    assertThat(run(earlier + "CAST('" + ten + "' AS TIMESTAMPTZ)")).containsExactly(1L);
+    run("SET stored_time_zone = utc");
+    assertThat(declared.executeUpdate()).isOne();
   }
 
   @Test
@@ -198,18 +233,49 @@ class SpellingsTest {
 
   @Test
   void aViewFindsATruthValueInBothForms() throws SQLException {
-    run("CREATE VIEW active AS SELECT id FROM t WHERE ok = 'true' AND s <> 'yes'");
-    run("INSERT INTO t (id, s) VALUES (3, 'x')");
+    run("CREATE VIEW v AS SELECT id FROM t WHERE ok = 'true' AND s <> 'yes'");
+    run("INSERT INTO t (id, ok, s) VALUES (3, 'true' || '', 'x'), (4, 'true', 'x')");
 
-    assertThat(run("SELECT id FROM active ORDER BY id")).containsExactly(1L, 3L);
+    assertThat(run("SELECT id FROM v ORDER BY id")).containsExactly(1L, 3L, 4L);
+    assertThat(run("SELECT id FROM t WHERE ok ORDER BY id")).containsExactly(1L, 4L);
   }
 
   @ParameterizedTest
-  @CsvSource({"ok, true", "at, 2024-03-05 10:00:00", "day, 2024-03-05"})
+  @CsvSource({"b, \\x07", "at, 2024-03-05 10:00:00+01", "day, 2024-03-05 +01"})
+  void theSchemaMissesNoConvertedLiteral(String column, String text) throws Exception {
+    String condition = column + " = '" + text + "'";
+    String insert = "INSERT INTO t (id, " + column + ") VALUES (3, '" + text + "')";
+    String view = "CREATE VIEW v AS SELECT id FROM t WHERE " + condition;
+    String trigger =
+        "CREATE TRIGGER r AFTER INSERT ON t WHEN new." + condition + " BEGIN SELECT 1; END";
+    try (SqlSession asWritten = aurora.client().session()) {
+      asWritten.execute(view).toCompletableFuture().get();
+    }
+    assertState("42P18", () -> run(insert));
+    run("DROP VIEW v; " + trigger);
+    assertState("42P18", () -> run(insert));
+    run("DROP TRIGGER r; " + view + ";" + insert);
+
+    assertThat(run("SELECT id FROM v")).containsExactly(3L);
+    assertState("42P18", () -> run(trigger));
+    assertState("42P18", () -> run("CREATE UNIQUE INDEX i ON t (s) WHERE " + condition));
+  }
+
+  @Test
+  void aTriggerThatWouldMissTheDefaultIsRefused() throws SQLException {
+    run("DELETE FROM t");
+
+    assertState(
+        "42P18",
+        () -> run("CREATE TRIGGER r AFTER INSERT ON t WHEN new.ok = 'true' BEGIN SELECT 1; END"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ok, false", "at, 2024-03-05 10:00:00", "day, 2024-03-05"})
   void anUpsertNamesItsPartialIndex(String column, String text) throws SQLException {
     String condition = " WHERE " + column + " = '" + text + "'";
     String insert = "INSERT INTO t (id, s, " + column + ") VALUES (3, 'x', '" + text + "')";
-    run("CREATE UNIQUE INDEX one_active ON t (s)" + condition);
+    run("DELETE FROM t; CREATE UNIQUE INDEX one_active ON t (s)" + condition);
     run(insert);
 
     assertState("23505", () -> run(insert));
@@ -226,11 +292,73 @@ class SpellingsTest {
   }
 
   @Test
-  void aLongInsertOfTruthValuesNeedsNoSignature() {
-    String rows = String.join(",", Collections.nCopies(17_000, "('t')"));
-    Command insert = Translation.of("INSERT INTO t (ok) VALUES " + rows);
+  void aLongInsertOfTruthValuesIsTypedByOneRow() {
+    String rows = "('t')" + ", ('other')".repeat(17_000);
+    Command insert = Translation.of("INSERT INTO t (s) VALUES " + rows);
 
-    assertThat(Literals.of((Command.Sql) insert).texts()).isEmpty();
+    assertThat(Probe.of(Literals.of((Command.Sql) insert), "INSERT").sql())
+        .isEqualToIgnoringWhitespace("INSERT INTO t (s) VALUES (?1)");
+  }
+
+  /** Each login has the startup parameters of one kind of driver. */
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '~',
+      value = {
+        "client_encoding, UTF8",
+        "client_encoding, 'utf-8'",
+        "DateStyle, ISO",
+        "DateStyle, ISO MDY",
+        "application_name, postgres.js",
+        "application_name, psql"
+      })
+  void aLoginChangesNeitherWhatIsStoredNorWhichRowsMatch(String name, String value)
+      throws IOException {
+    String zoned = "2024-03-05 10:00:00+01";
+    Frames frames =
+        new Frames()
+            .add('\0', Startup.VERSION_3, "user", "u", "TimeZone", "UTC", name, value, "")
+            .execute(
+                "INSERT INTO t (id, at, ok, b, s) VALUES (3, $1, $2, $3, $4)",
+                zoned,
+                "yes",
+                "\\x07",
+                "007")
+            .execute("UPDATE t SET day = $1 WHERE at = $2", "2024-03-05 +01", "2024-03-05 10:00:00")
+            .execute("DELETE FROM t WHERE json_array(id) ->> 0 = $1", "1")
+            .query(
+                "DELETE FROM t WHERE at = '2024-03-05 10:00:00' AND at || day || ok || quote(b) || s"
+                    + " = '2024-03-05 10:00:00+01:002024-03-051X''07''007'")
+            .execute("SELECT json_array($1)", "7")
+            .sync()
+            .add('X');
+
+    try (Socket socket = PostgresPortTest.send(port, frames)) {
+      assertThat(Frames.inShort(socket.getInputStream().readAllBytes()))
+          .isEqualTo(
+              "Z:I 1 2 C:INSERT 0 1 1 2 C:UPDATE 1 1 2 C:DELETE 1 C:DELETE 1 Z:I 1 E:42P18 Z:I");
+    }
+  }
+
+  /** pgjdbc declares its strings, and leaves only its dates without a type. */
+  @Test
+  void aDateOfJdbcIsOneEvenInAColumnOfText() throws SQLException {
+    assertThat(run("UPDATE t SET s = ? WHERE id = 1 RETURNING s", "2024-03-01 +01"))
+        .containsExactly("2024-03-01");
+  }
+
+  @Test
+  void aTimeThatSqliteCannotReadIsNotStoredWithoutAType() throws SQLException {
+    run("SET type_style = plain; ALTER TABLE t ADD loose");
+    String ten = "2024-03-01 10:00:00 +0100";
+
+    assertState("42P18", () -> run("UPDATE t SET loose = ?", ten));
+    assertThat(
+            run(
+                "UPDATE t SET loose = ?::timestamptz, s = ? WHERE id = 1 RETURNING datetime(loose), s",
+                ten,
+                ten))
+        .containsExactly("2024-03-01 09:00:00", ten);
   }
 
   @Test
@@ -243,7 +371,7 @@ class SpellingsTest {
         .containsExactly("2024-03-01", "2025-03-01");
   }
 
-  private static void copy(String rows) throws SQLException, IOException {
+  private void copy(String rows) throws SQLException, IOException {
     db.unwrap(PGConnection.class)
         .getCopyAPI()
         .copyIn("COPY t (id, day) FROM STDIN", new StringReader(rows));

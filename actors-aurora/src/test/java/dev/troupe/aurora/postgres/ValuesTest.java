@@ -3,29 +3,21 @@ package dev.troupe.aurora.postgres;
 import static dev.troupe.aurora.postgres.PostgresPortTest.assertState;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.aurora.port.Ports;
-import dev.troupe.aurora.session.MemoryAurora;
 import dev.troupe.aurora.types.SqlType;
-import dev.troupe.net.users.Users;
-import java.sql.Connection;
 import java.sql.Date;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
-import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TimeZone;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,25 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dates, casts and the types of results, also with rows that an earlier release has stored. */
 @Timeout(120)
-class ValuesTest {
-  private static MemoryAurora aurora;
-  private static PostgresPort port;
-  private static Connection db;
-
-  @BeforeAll
-  static void start() throws Exception {
-    aurora = MemoryAurora.start("");
-    port = new PostgresPort(aurora.client(), new Users(), Ports.settings(""), 0);
-    db = PostgresPortTest.connect(port, "db");
-  }
-
-  @AfterAll
-  static void stop() throws SQLException {
-    db.close();
-    port.close();
-    aurora.close();
-  }
-
+class ValuesTest extends OnePort {
   /** Rows 1 and 2 have the same values, in the old form and in the new. */
   @BeforeEach
   void fill() throws SQLException {
@@ -65,23 +39,6 @@ class ValuesTest {
           (2, '2024-01-02', '2024-01-02 03:04:05+01:00', 1, NULL, '7'),
           (3, '2024-01-03 +01' || '', '2024-01-02 03:04:05.5+01' || '', 'false' || '', NULL, x'00')
         """);
-  }
-
-  /** Sends the arguments without types, as pgjdbc sends dates. */
-  private static List<Object> run(String sql, Object... arguments) throws SQLException {
-    List<Object> values = new ArrayList<>();
-    try (PreparedStatement statement = db.prepareStatement(sql)) {
-      for (int i = 0; i < arguments.length; i++) {
-        statement.setObject(i + 1, arguments[i], Types.OTHER);
-      }
-      ResultSet rows = statement.execute() ? statement.getResultSet() : null;
-      while (rows != null && rows.next()) {
-        for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
-          values.add(rows.getObject(i));
-        }
-      }
-    }
-    return values;
   }
 
   @ParameterizedTest
@@ -134,6 +91,7 @@ class ValuesTest {
           NOT (at >= ?) OR id = 5                 | [1, 5]       | false
           at < ? IS NOT TRUE                      | [2, 3, 4, 5, 6] | false
           at < coalesce(?, at)                    | [1]          | false
+          at = (SELECT p FROM (SELECT ?::timestamptz AS p)) | [2, 3] | false
           """)
   void timestampsAreComparedByTheirTime(String condition, String ids, boolean indexed)
       throws SQLException {
