@@ -119,7 +119,7 @@ class GfsCommandsTest {
     gfs("put", file, "/taken").expect(0);
     assertThat(gfs("put", file, "/taken").expect(1).err()).contains("/taken", "there already");
     gfs("put", file, "-f", "/taken").expect(0);
-    assertThat(gfs("put", file).expect(2).err()).contains("from where, and to where?");
+    assertThat(gfs("put", file).expect(2).err()).contains("the source and then the target");
     assertThat(gfs("get", "/taken", file).expect(1).err()).contains(file, "-f");
     assertThat(gfs("put", file, "/taken/below").expect(1).err()).contains("/taken is a file");
     gfs("rm", "-f", "/missing").expect(0);

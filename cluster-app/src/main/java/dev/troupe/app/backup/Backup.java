@@ -83,7 +83,10 @@ public final class Backup {
       }
     }
     throw new CommandFailure(
-        ExitCode.DEGRADED, "the backup was interrupted " + ATTEMPTS + " times");
+        ExitCode.DEGRADED,
+        "the backup was interrupted "
+            + ATTEMPTS
+            + " times, as by changes of leader; run it again when `troupe status` exits with 0");
   }
 
   /** Empty if the member that answers does not have the state of the first page. */

@@ -152,7 +152,8 @@ public final class BackupFolder implements Closeable {
   public static BackupFolder toWrite(Path folder, Clients clients) throws IOException {
     if (!Files.exists(folder.resolve(MARK))) {
       if (Files.exists(folder) && !isEmptyFolder(folder)) {
-        throw CommandFailure.usage(folder + " is neither an empty folder nor one of a backup");
+        throw CommandFailure.usage(
+            folder + " is neither an empty folder nor one of a backup; name a new folder");
       }
       Files.createDirectories(folder);
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
@@ -184,7 +185,9 @@ public final class BackupFolder implements Closeable {
 
   private static void requireMark(Path folder) {
     if (!Files.exists(folder.resolve(MARK))) {
-      throw CommandFailure.usage(folder + " is not the folder of a backup");
+      throw CommandFailure.usage(
+          folder
+              + " is not the folder of a backup; name one that `troupe backup --all` has written");
     }
   }
 

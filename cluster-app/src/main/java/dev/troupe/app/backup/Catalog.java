@@ -60,7 +60,9 @@ public record Catalog(BackupFolder folder) {
   public List<Integer> verify(BiConsumer<String, String> damaged) throws IOException {
     Generations generations = folder.generations();
     if (generations.all().isEmpty()) {
-      throw new CommandFailure(ExitCode.FAILED, generations.top() + " has no finished backup");
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          generations.top() + " has no finished backup; make one with `troupe backup --all`");
     }
     List<Integer> sound = new ArrayList<>();
     for (Generation generation : generations.all()) {

@@ -50,7 +50,8 @@ record DatabaseBackup(Path file, Selection selection, Clients clients)
   public void requireFree(KnownCluster cluster) throws IOException {
     if (hasTables(new SqlClient(cluster, clients.screen()))) {
       throw new CommandFailure(
-          ExitCode.FAILED, "aurora has tables; nothing was written. --resume keeps them");
+          ExitCode.FAILED,
+          "aurora has tables; nothing was written. Restore into an empty database, or add --resume to keep these tables and restore the other services");
     }
   }
 

@@ -124,7 +124,9 @@ public final class FolderSave {
     if (offered.isEmpty()) {
       throw new CommandFailure(
           ExitCode.NOBODY,
-          "no node of the cluster in " + cluster.known().data() + " offers a service to back up");
+          "no node of the cluster in "
+              + cluster.known().data()
+              + " offers a service to back up; `troupe status` shows the nodes and their roles");
     }
     others.forEach(
         role ->

@@ -92,7 +92,8 @@ record HostKeyBackup(Path file) {
     try (InputStream in = GzipFile.open(file)) {
       return Json.MAPPER.readTree(in.readAllBytes());
     } catch (IOException e) { // its message may quote a key
-      throw new CommandFailure(ExitCode.FAILED, file + " is damaged");
+      throw new CommandFailure(
+          ExitCode.FAILED, file + " is damaged; restore an older backup with --generation");
     }
   }
 

@@ -57,7 +57,9 @@ final class ItemBackup implements ServiceBackup.Data {
     Place node = ChainsClient.node(cluster.places());
     int chains = ChainsClient.ask(cluster.places(), "").path("chains").size();
     if (chains == 0) {
-      throw new CommandFailure(ExitCode.DEGRADED, "craq: the chains are not founded yet");
+      throw new CommandFailure(
+          ExitCode.DEGRADED,
+          "craq: the chains are not founded yet; try again when `troupe chains` shows them");
     }
     HttpClient http = NodeRoutes.client(node);
     Instant began = Instant.ofEpochMilli(System.currentTimeMillis());
@@ -97,7 +99,8 @@ final class ItemBackup implements ServiceBackup.Data {
     for (JsonNode chain : ChainsClient.ask(cluster.places(), "").path("chains")) {
       if (chain.path("items").asLong() > 0) {
         throw new CommandFailure(
-            ExitCode.FAILED, "craq has items; nothing was written. --resume keeps them");
+            ExitCode.FAILED,
+            "craq has items; nothing was written. Restore into empty chains, or add --resume to keep these items");
       }
     }
   }

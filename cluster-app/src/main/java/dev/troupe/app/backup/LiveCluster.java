@@ -57,7 +57,10 @@ public record LiveCluster(
         .forEach(roles::remove);
     if (silent.size() == nodes.size()) {
       throw new CommandFailure(
-          ExitCode.NOBODY, "no node of the cluster in " + known.data() + " answers");
+          ExitCode.NOBODY,
+          "no node of the cluster in "
+              + known.data()
+              + " answers; start the nodes, or name another cluster with --data or --config");
     }
     if (voters.isEmpty()) { // nodes that are not upgraded yet
       known.places().forEach(place -> VoterFolder.read(place.data()).ifPresent(voters::add));

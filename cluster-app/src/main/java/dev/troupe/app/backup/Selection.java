@@ -14,7 +14,8 @@ public record Selection(String path, String to) {
     path = normal("--path", path);
     to = normal("--to", to);
     if (path.equals("/") != to.equals("/")) {
-      throw CommandFailure.usage("--to needs a --path, and neither may be /");
+      throw CommandFailure.usage(
+          "--to needs a --path, and neither may be /: write, for example, --path /logs --to /logs-old");
     }
   }
 

@@ -58,7 +58,7 @@ record TreeBackup(Path file, Selection selection, Clients clients) implements Se
           ExitCode.FAILED,
           "zookeeper has "
               + taken
-              + " of these znodes already; nothing was written. --resume keeps them");
+              + " of these znodes already; nothing was written. Delete them with `troupe zk rm -r`, or add --resume to keep them");
     }
   }
 

@@ -210,7 +210,8 @@ final class BackupCommands {
       boolean toFolder = all || !only.isEmpty();
       if (Stream.of(toFolder || force, list, verify, delete != null).filter(given -> given).count()
           > 1) {
-        throw CommandFailure.usage("--list, --verify and --delete each stand alone");
+        throw CommandFailure.usage(
+            "give only one of --list, --verify and --delete, and without --all, --only or --force");
       } else if (keep != null && (keep < 1 || !toFolder)) {
         throw CommandFailure.usage("--keep must be at least 1, and needs --all or --only");
       }

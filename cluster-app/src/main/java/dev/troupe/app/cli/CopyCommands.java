@@ -34,7 +34,8 @@ final class CopyCommands {
       if (options.parallel < 1 || options.parallel > CopyOptions.MOST_PARALLEL) {
         throw CommandFailure.usage("--parallel must be 1 to " + CopyOptions.MOST_PARALLEL);
       } else if (options.targetIsCopy && sources.size() > 1) {
-        throw CommandFailure.usage("-T takes one source");
+        throw CommandFailure.usage(
+            "-T takes one source; leave it out to copy several into a folder");
       }
       Resumption earlier = new Resumption(files, put);
       if (options.resume && !options.targetIsCopy && sources.size() == 1) {
@@ -124,7 +125,8 @@ final class CopyCommands {
     private Parallel parallel(List<Item> items) {
       boolean distinct = areDistinct(items);
       if (options.resume && !distinct) {
-        throw CommandFailure.usage("two sources have the same target, so --resume cannot compare");
+        throw CommandFailure.usage(
+            "two sources have the same target, so --resume cannot compare them with it; copy them to different folders");
       }
       return new Parallel(distinct ? options.parallel : 1);
     }
@@ -194,7 +196,8 @@ final class CopyCommands {
   private static void print(FileCommand command, RemoteFiles files, List<String> sources)
       throws IOException {
     if (command.json() && files.isStrict()) {
-      throw CommandFailure.usage("--json cannot share standard output with the files' bytes");
+      throw CommandFailure.usage(
+          "--json cannot share standard output with the files' bytes; leave out --json");
     }
     OutputStream out = new FileOutputStream(FileDescriptor.out); // System.out hides failures
     try (Progress progress = new Progress(command.err(), 0)) {

@@ -119,12 +119,13 @@ final class DownCommand implements Callable<Integer> {
     if (others.unanswered()) {
       spec.commandLine()
           .getErr()
-          .println("no node answered: a node that this folder does not know may still run");
+          .println(
+              "no node answered: a node that this folder does not know may still run; stop it with `troupe down --config FILE`");
     }
   }
 
   private static String stillAtWork(NodeStopper.Stopped stopped) {
-    return "%s nodes are stopped; still at work, and nobody says which processes they are: %s"
+    return "%s nodes are stopped, but these are still at work and their process ids are unknown: %s. Kill the processes that hold these lock files"
         .formatted(
             stopped.running(),
             stopped.left().stream()
@@ -137,13 +138,15 @@ final class DownCommand implements Callable<Integer> {
     ClusterOptions cluster = options.cluster();
     if (cluster.elsewhere().isPresent()) {
       throw new CommandFailure(
-          ExitCode.FAILED, cluster.nothingFound() + ", which goes on: --data names it");
+          ExitCode.FAILED,
+          cluster.nothingFound()
+              + ", which keeps running. To stop that one, give its folder with --data");
     }
     List<Integer> silent = cluster.silent();
     if (!silent.isEmpty()) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "no cluster in %s; ports are taken, but nobody answers at HTTP %s: name the data folder of frozen nodes by --data"
+          "no cluster in %s, so nothing was stopped. The HTTP ports %s are taken, but nobody answers there. If those nodes are frozen, run `troupe down --data DIR` with their data folder"
               .formatted(cluster.data(), silent));
     }
     out.println("no cluster in " + cluster.data());

@@ -132,7 +132,9 @@ abstract class FileCommand implements Callable<Integer> {
   /** Maps each source to its new path. */
   static UnaryOperator<String> destinations(String target, boolean intoFolder, int sources) {
     if (sources > 1 && !intoFolder) {
-      throw CommandFailure.usage(target + " is no folder that could take several files");
+      throw CommandFailure.usage(
+          target
+              + " is no folder that could take several files; name a folder as the target, or give one source");
     }
     return source -> intoFolder ? inside(target, source) : target;
   }

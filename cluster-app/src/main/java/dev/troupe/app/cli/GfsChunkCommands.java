@@ -50,7 +50,8 @@ final class GfsChunkCommands {
     void work(RemoteFiles files) {
       List<String> sources = sources(files, paths);
       if (plain && lines) {
-        throw CommandFailure.usage("--lines makes records, and a plain file has none");
+        throw CommandFailure.usage(
+            "--lines makes records, and a plain file has none; leave out --lines or --plain");
       }
       String path = paths.get(paths.size() - 1);
       Optional<FileKind> kind =

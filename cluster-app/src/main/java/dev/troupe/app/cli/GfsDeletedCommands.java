@@ -83,7 +83,13 @@ final class GfsDeletedCommands {
                   .listDeleted(path)
                   .filter(one -> one.id() == id && one.file().path().equals(bare))
                   .runWith(Sink.headOption(), connection.system()))
-          .orElseThrow(() -> CommandFailure.usage(path + ": no deletion " + id + " of it is kept"));
+          .orElseThrow(
+              () ->
+                  CommandFailure.usage(
+                      path
+                          + ": no deletion "
+                          + id
+                          + " of it is kept; `troupe gfs undelete --list` shows the ids"));
     }
 
     private void show(DeletedFile one, ArrayNode rows) {

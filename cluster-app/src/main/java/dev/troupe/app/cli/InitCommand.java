@@ -134,7 +134,8 @@ final class InitCommand implements Callable<Integer> {
 
   private ClusterFolders existing() {
     if (!hosts.isEmpty() || !with.isEmpty() || data != null || basePort != null) {
-      throw CommandFailure.usage("hosts, --with, --data and --base-port are for a new cluster");
+      throw CommandFailure.usage(
+          "hosts, --with, --data and --base-port are for a new cluster; leave them out with `init add` and `init renew`");
     }
     return folders();
   }

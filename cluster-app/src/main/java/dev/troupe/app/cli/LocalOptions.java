@@ -76,7 +76,8 @@ final class LocalOptions {
       return found;
     }
     if (found.isPresent() || cluster.isGiven()) {
-      throw CommandFailure.usage("--node names the cluster: give no other option for that");
+      throw CommandFailure.usage(
+          "--node names the cluster, so leave out --config, --data and --base-port");
     }
     int port = port();
     return Optional.of(
@@ -87,7 +88,9 @@ final class LocalOptions {
                 () ->
                     new CommandFailure(
                         ExitCode.NOBODY,
-                        "nobody answers at " + node + ", or no node's HTTP port")));
+                        "nobody answers at "
+                            + node
+                            + ", or that is not a node's HTTP port (7411 by default)")));
   }
 
   private int port() {

@@ -125,7 +125,7 @@ final class MembersCommand implements Callable<Integer> {
     KnownCluster cluster = options.require();
     new MembersRequest(cluster).send(MembersClient.keep(name), limit);
     HandStarted.remember(cluster, MembersClient.keep(name), new ClusterView(List.of()));
-    spec.commandLine().getErr().println(name + " does not retire");
+    spec.commandLine().getErr().println(name + " stays in the cluster, and takes data again");
     return call();
   }
 

@@ -24,7 +24,8 @@ final class MembersCommands {
     /** The name, if it can be one. */
     String name() {
       if (!name.matches("[A-Za-z0-9_-]{1,32}")) {
-        throw CommandFailure.usage("not a node's name: '" + name + "'");
+        throw CommandFailure.usage(
+            "not a node's name: '" + name + "'; a name has 1 to 32 letters, digits, _ and -");
       }
       return name;
     }
@@ -51,7 +52,8 @@ final class MembersCommands {
       int colon = address.lastIndexOf(':');
       String port = address.substring(colon + 1);
       if (colon < 1 || !port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 65_535) {
-        throw CommandFailure.usage("not an address: '" + address + "'");
+        throw CommandFailure.usage(
+            "not an address: '" + address + "'; write HOST:CLUSTER_PORT, as in 10.0.0.4:7412");
       }
       String host = address.substring(0, colon);
       return members.change(MembersClient.add(name(), host, Integer.parseInt(port)));

@@ -160,7 +160,8 @@ final class MrJobCommands {
         throws IOException, InterruptedException {
       if (background) {
         throw new ParameterException(
-            spec.commandLine(), "this command drives the chain's jobs, so it has no --background");
+            spec.commandLine(),
+            "this command drives the chain's jobs, so it has no --background; leave that option out");
       }
       sayPage(client.page().map(JobsPanel::address));
       Thread command = Thread.currentThread();
@@ -187,7 +188,8 @@ final class MrJobCommands {
       command.interrupt();
       try {
         if (!cleanedUp.await(CHAIN_STOP_LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {
-          System.err.println("\ntroupe: a job of the chain may go on: troupe mr list");
+          System.err.println(
+              "\ntroupe: a job of the chain may go on; find it with `troupe mr list`, and end it with `troupe mr kill`");
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -44,7 +44,11 @@ final class PageCommand implements Callable<Integer> {
               .ask(cluster.places()).stream()
                   .filter(NodeView::reachable)
                   .findFirst()
-                  .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, "no node answers"))
+                  .orElseThrow(
+                      () ->
+                          new CommandFailure(
+                              ExitCode.NOBODY,
+                              "no node answers; start the nodes, or name their cluster with --data or --config"))
                   .place()
                   .page());
       return ExitCode.OK;

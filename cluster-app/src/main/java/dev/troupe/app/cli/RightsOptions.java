@@ -61,10 +61,11 @@ final class RightsOptions {
                                 ServiceSpecs.all().map(ServiceSpec::role).toList())));
     if (offered == Rights.NONE || (write && offered == Rights.READ)) {
       throw CommandFailure.usage(
-          "to %s %s takes the data port and a node's certificate, which amounts to --admin"
+          "there is no right to %s %s, because that takes the data port and a node's certificate, which amounts to --admin; give --admin, or leave this right out"
               .formatted(write ? "write" : "read", right.system()));
     } else if (offered != Rights.FOLDERS && !right.folder().equals(Right.ROOT)) {
-      throw CommandFailure.usage(right.system() + " has no rights to folders");
+      throw CommandFailure.usage(
+          right.system() + " has no rights to folders; name the system without a folder");
     }
     return right;
   }

@@ -81,7 +81,8 @@ final class ShardsCommand implements Callable<Integer> {
     int most = client.hosting().isPresent() ? Shards.MOST_SPREAD_GROUPS : Shards.MOST_GROUPS;
     List<String> names = ShardsClient.freeNames(client.placement().latest(), 1, most);
     if (names.isEmpty()) {
-      throw new CommandFailure(ExitCode.FAILED, "the store has all its " + most + " groups");
+      throw new CommandFailure(
+          ExitCode.FAILED, "the store has all its " + most + " groups, so no further one can join");
     }
     return names;
   }
@@ -136,7 +137,9 @@ final class ShardsCommand implements Callable<Integer> {
           int number) {
     ShardConfiguration found = client().configuration("query", Map.of("number", number));
     if (found.number() != number) {
-      throw new CommandFailure(ExitCode.FAILED, "the configurations are 0 to " + found.number());
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "no configuration has that number; the configurations are 0 to " + found.number());
     }
     return print(found, List.of(), Optional.empty());
   }

@@ -17,7 +17,8 @@ final class SourcesAndTarget {
   static void check(CommandSpec spec, List<String> paths) {
     if (paths.size() < 2) {
       throw new ParameterException(
-          spec.commandLine(), "only '" + paths.get(0) + "' is named: from where, and to where?");
+          spec.commandLine(),
+          "only '" + paths.get(0) + "' is named; give the source and then the target");
     }
   }
 }

@@ -190,7 +190,8 @@ final class SqlCommand implements Callable<Integer> {
     for (Path log : List.of(Path.of(file + "-wal"), Path.of(file + "-journal"))) {
       if (Files.exists(log) && Files.size(log) > 0) {
         throw new CommandFailure(
-            ExitCode.FAILED, "SQLite would apply " + log + " to the export: choose another name");
+            ExitCode.FAILED,
+            "SQLite would apply " + log + " to the export and damage it: choose another name");
       }
     }
     return file;

@@ -141,7 +141,9 @@ public final class TroupeCommand extends RootCommand implements Runnable {
       }
       return ExitCode.FAILED;
     }
-    commandLine.getErr().println("troupe: unexpected error");
+    commandLine
+        .getErr()
+        .println("troupe: unexpected error; please report it with this stack trace");
     failure.printStackTrace(commandLine.getErr());
     return ExitCode.FAILED;
   }

@@ -91,7 +91,8 @@ final class TxCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "in-doubt, resolve or dismiss?");
+    throw new ParameterException(
+        spec.commandLine(), "Missing command after `tx`: in-doubt, resolve or dismiss.");
   }
 
   @Command(
@@ -205,7 +206,7 @@ final class TxCommand implements Runnable {
             .orElseThrow(() -> CommandFailure.usage("HOW is commit, abort or forget, not " + how));
     if (isGroup(site) && resolution != Resolution.ABORT) {
       throw CommandFailure.usage(
-          "a group of the store can only abort: the writes are with the coordinator");
+          "a group of the store can only abort: the writes are with the coordinator. Give abort, or bring the coordinating group back");
     }
     spec.commandLine()
         .getErr()
@@ -213,7 +214,8 @@ final class TxCommand implements Runnable {
             "warning: if another site ends this transaction differently, half of it stays done, and nothing undoes that");
     if (!force) {
       throw new CommandFailure(
-          ExitCode.FAILED, "nothing is changed: bring the missing site back, or say --force");
+          ExitCode.FAILED,
+          "nothing is changed: bring the missing site back, or add --force if it is gone for good");
     }
     if (isGroup(site)) {
       store().abort(site, id);
@@ -242,7 +244,8 @@ final class TxCommand implements Runnable {
               description = "The transaction's id, as `tx in-doubt` shows it.")
           String id) {
     if (isGroup(site)) {
-      throw CommandFailure.usage("a group of the store keeps no heuristic outcomes");
+      throw CommandFailure.usage(
+          "a group of the store keeps no heuristic outcomes, so it has none to dismiss; name the coordinator of an application");
     }
     TxId parsed = ApplicationSite.parsed("the id of a transaction", id, TxId::parse);
     application(site).ask((client, there) -> client.dismiss(there, parsed));

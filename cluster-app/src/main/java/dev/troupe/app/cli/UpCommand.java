@@ -271,7 +271,8 @@ final class UpCommand implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new CommandFailure(
-                    ExitCode.FAILED, "another `troupe up` is at work on " + options.data()));
+                    ExitCode.FAILED,
+                    "wait and try again: another `troupe up` is at work on " + options.data()));
   }
 
   private void report(ClusterView view, Map<Place, Process> started) {

@@ -93,7 +93,8 @@ final class ZkAdminCommands {
 
     private int print() throws IOException {
       if (zk.json) {
-        throw CommandFailure.usage("--json cannot share standard output with the backup");
+        throw CommandFailure.usage(
+            "--json cannot share standard output with the backup; name a file, or leave out --json");
       }
       try (Draft draft = Draft.temporary()) {
         fetch(draft);

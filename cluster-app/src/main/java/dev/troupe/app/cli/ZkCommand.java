@@ -136,7 +136,9 @@ final class ZkCommand implements Runnable {
   /** From the file if there is one, else from the environment. No message shows it. */
   static Optional<String> secret(String option, Path file, String variable) {
     if (file != null && file.toString().contains(":") && !Files.exists(file)) {
-      throw CommandFailure.usage(option + " takes a file that has USER:PASSWORD; there is none");
+      throw CommandFailure.usage(
+          option
+              + " takes a file that has USER:PASSWORD, not the login itself, and no such file exists");
     }
     Optional<String> secret =
         file != null
@@ -155,7 +157,8 @@ final class ZkCommand implements Runnable {
   ZkNodes nodes() {
     limit();
     if (servers != null) {
-      throw CommandFailure.usage("this command needs a node of this machine, not --server");
+      throw CommandFailure.usage(
+          "this command needs a node of this machine, not --server; name the cluster with --data or --config");
     }
     return new ZkNodes(localCluster());
   }
@@ -171,7 +174,8 @@ final class ZkCommand implements Runnable {
       return nodes().connect(transport, login, limit());
     }
     if (cluster.isGiven()) {
-      throw CommandFailure.usage("--server names the cluster: give no other option for that");
+      throw CommandFailure.usage(
+          "--server names the cluster, so leave out --config, --data and --base-port");
     }
     return connect(checkServers("--server", servers), transport, login);
   }

@@ -84,7 +84,8 @@ final class ZkImportCommand extends ZkBase {
     String from = slash == source.length() ? "/" : path(source.substring(slash));
     String target = to == null ? from : path(to);
     if (TreeImport.isSystem(target)) {
-      throw CommandFailure.usage(target + " is the service's own; --to names another path");
+      throw CommandFailure.usage(
+          target + " is reserved for ZooKeeper itself; --to names another path");
     }
     Optional<String> auth = ZkCommand.secret("--source-auth", authFile, "TROUPE_ZK_SOURCE_AUTH");
     ZkLogin login = new ZkLogin("--source-", auth, sasl);

@@ -54,7 +54,9 @@ final class ZkStay {
     for (long left = nanos; left > 0; left = nanos - (System.nanoTime() - start)) {
       Object event = events.poll(left, TimeUnit.NANOSECONDS);
       if (overrun) {
-        throw new CommandFailure(ExitCode.FAILED, "events come faster than they are read");
+        throw new CommandFailure(
+            ExitCode.FAILED,
+            "events come faster than they are read, so some were lost; watch fewer znodes, or write the output to a file");
       } else if (event == SessionState.CLOSED
           || (event instanceof WatchedEvent change && !goOn.test(change))) {
         return;
@@ -68,7 +70,9 @@ final class ZkStay {
     if (state == SessionState.SUSPENDED) {
       notes.line("the connection is lost");
     } else if (state != SessionState.CONNECTED) {
-      throw new CommandFailure(ExitCode.DEGRADED, "the session has ended");
+      throw new CommandFailure(
+          ExitCode.DEGRADED,
+          "the session has ended, and its watches and ephemeral znodes with it; run the command again");
     } else if (suspended) {
       notes.line("connected again; changes of the meantime are not shown");
     }

@@ -52,7 +52,9 @@ final class ZkWatchCommand extends ZkBase {
       stay.run(connection, screen(), this::print);
     }
     if (count != null && seen < count) {
-      throw new CommandFailure(ExitCode.FAILED, "only " + seen + " of " + count + " changes came");
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "only " + seen + " of " + count + " changes came in time; raise --for to wait longer");
     }
     return ExitCode.OK;
   }

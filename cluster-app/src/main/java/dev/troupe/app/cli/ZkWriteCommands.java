@@ -213,7 +213,8 @@ final class ZkWriteCommands {
         }
       }
       if (recursive && condition.version() != Znodes.ANY_VERSION) {
-        throw CommandFailure.usage("--if-version cannot guard the many deletes of -r");
+        throw CommandFailure.usage(
+            "--if-version checks one znode, and -r deletes many; leave out one of them");
       }
       try (ZkConnection connection = zk.connect()) {
         for (String path : paths) {

@@ -74,7 +74,12 @@ public record GuestDemo(LocalCluster cluster, Screen screen) {
     Place victim = place(before.path("primary").asText());
     ProcessHandle process =
         LocalCluster.process(victim)
-            .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, victim.name() + " is gone"));
+            .orElseThrow(
+                () ->
+                    new CommandFailure(
+                        ExitCode.FAILED,
+                        victim.name()
+                            + " has ended before the demo could kill it; run the demo again"));
     long count = client.awaitMore(ANSWERS_BETWEEN);
     client.takeLongestWait();
     process.destroyForcibly();

@@ -36,7 +36,12 @@ final class LeaderKill {
     Place victim = awaitLeader("").place();
     ProcessHandle process =
         LocalCluster.process(victim)
-            .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, victim.name() + " is gone"));
+            .orElseThrow(
+                () ->
+                    new CommandFailure(
+                        ExitCode.FAILED,
+                        victim.name()
+                            + " has ended before the demo could kill it; run the demo again"));
     tally.listenAnew();
     long killed = System.nanoTime();
     process.destroyForcibly();

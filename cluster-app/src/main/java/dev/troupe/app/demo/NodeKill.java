@@ -75,7 +75,12 @@ final class NodeKill {
   private void run(Place victim, String when) {
     ProcessHandle process =
         LocalCluster.process(victim)
-            .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, victim.name() + " is gone"));
+            .orElseThrow(
+                () ->
+                    new CommandFailure(
+                        ExitCode.FAILED,
+                        victim.name()
+                            + " has ended before the demo could kill it; run the demo again"));
     long killed = System.nanoTime();
     process.destroyForcibly();
     screen.line("  SIGKILL to %s (pid %s), %s".formatted(victim.name(), process.pid(), when));

@@ -110,7 +110,8 @@ final class WordCount {
     long then = System.nanoTime();
     while (tally.acknowledged() < acknowledged && !allDone(work)) {
       if (System.nanoTime() > deadline || !Waits.pause(TICK)) {
-        throw new CommandFailure(ExitCode.FAILED, "not done within " + LIMIT);
+        throw new CommandFailure(
+            ExitCode.FAILED, "the count in the store is not done within " + LIMIT);
       }
       if (cluster.isDeserted()) {
         throw new CommandFailure(ExitCode.FAILED, "somebody has stopped all nodes of the demo");

@@ -108,7 +108,8 @@ public final class Copy {
   /** Finds what is in the way before any byte moves. */
   private void add(Step step) throws IOException {
     if (steps.put(step.to(), step) != null) {
-      throw CommandFailure.usage("two sources would become " + step.to());
+      throw CommandFailure.usage(
+          "copy the sources to different folders: two sources would become " + step.to());
     }
     Optional<BasicFileAttributes> there = FileTrees.find(step.to(), NOFOLLOW_LINKS);
     boolean folder = step.kind() == FileKind.DIRECTORY;

@@ -226,7 +226,9 @@ public final class StoreClient implements AutoCloseable {
     if (somebodyIsThere) {
       return new CommandFailure(
           ExitCode.DEGRADED,
-          "nodes are there, but none executed it in " + limit.toSeconds() + " s");
+          "nodes are there, but none executed the command in "
+              + limit.toSeconds()
+              + " s; `troupe status` shows whether the store has a leader");
     }
     if (!untrusted.isEmpty()) {
       return notTrusted();

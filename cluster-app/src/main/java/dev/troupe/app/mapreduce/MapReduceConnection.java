@@ -79,7 +79,9 @@ public final class MapReduceConnection implements AutoCloseable {
     if (nodes.stream().noneMatch(node -> node.services().has(MapReduceService.NAME))) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "no node that answers has the role " + MapReduceService.NAME + " (troupe.node.roles)");
+          "no node that answers has the role "
+              + MapReduceService.NAME
+              + "; add it to troupe.node.roles, and restart the nodes");
     }
     return nodes;
   }

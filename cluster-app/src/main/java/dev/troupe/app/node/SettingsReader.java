@@ -234,7 +234,10 @@ final class SettingsReader {
     String names = String.join(", ", AllServices.names());
     require(!roles.isEmpty(), key, "must name one of " + names);
     for (String role : roles) {
-      require(AllServices.names().contains(role), key, "must be of " + names + ", not " + role);
+      require(
+          AllServices.names().contains(role),
+          key,
+          "must have only roles among " + names + ", not " + role);
     }
     AllServices.lacking(roles).ifPresent(problem -> require(false, key, problem));
     return roles;
@@ -260,9 +263,15 @@ final class SettingsReader {
 
   private Member member(String name, int redisPort, int clusterPort, SortedSet<String> roles) {
     String key = "members." + ConfigUtil.quoteString(name);
-    require(name.matches("[A-Za-z0-9_-]{1,32}"), key, "is not a node's name");
+    require(
+        name.matches("[A-Za-z0-9_-]{1,32}"),
+        key,
+        "is not a node's name, which has 1 to 32 letters, digits, _ and -");
     for (String inside : value(key, section::getObject).keySet()) {
-      require(MEMBER_KEYS.contains(inside), "members." + name + "." + inside, "is no such key");
+      require(
+          MEMBER_KEYS.contains(inside),
+          "members." + name + "." + inside,
+          "is no such key; troupe-template.conf lists the keys of a member");
     }
     Config member = value(key, section::getConfig);
     String plain = "members." + name;

@@ -148,7 +148,10 @@ public record ClusterFile(
         return number;
       }
     }
-    throw CommandFailure.usage("--workers: the ports above " + basePort + " are too few");
+    throw CommandFailure.usage(
+        "--workers: the ports above "
+            + basePort
+            + " are too few; ask for fewer workers, or use a lower --base-port");
   }
 
   /** The same cluster with other nodes added or removed. */

@@ -44,11 +44,17 @@ final class LaneNodes {
     }
     if (!answered) {
       throw new CommandFailure(
-          ExitCode.NOBODY, "no node of the cluster in " + cluster.data() + " answers");
+          ExitCode.NOBODY,
+          "no node of the cluster in "
+              + cluster.data()
+              + " answers; start the nodes, or name another cluster with --data or --config");
     }
     if (found.isEmpty()) {
       throw new CommandFailure(
-          ExitCode.FAILED, "no node that answers has the role " + role + " (troupe.node.roles)");
+          ExitCode.FAILED,
+          "no node that answers has the role "
+              + role
+              + "; add it to troupe.node.roles, and restart the nodes");
     }
     return found;
   }

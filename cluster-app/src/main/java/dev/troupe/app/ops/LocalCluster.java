@@ -67,7 +67,8 @@ public final class LocalCluster {
    */
   public synchronized Map<Place, Process> startMissing() {
     if (over) {
-      throw new CommandFailure(ExitCode.FAILED, "told to end");
+      throw new CommandFailure(
+          ExitCode.FAILED, "the cluster is being stopped, so no node was started");
     }
     List<Place> missing = places.stream().filter(place -> process(place).isEmpty()).toList();
     missing.stream().filter(cluster.later().added()::contains).forEach(NodeFile::requireSameData);

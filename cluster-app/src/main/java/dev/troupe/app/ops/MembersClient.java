@@ -61,7 +61,8 @@ public final class MembersClient {
       String error = json.path("error").asText();
       if (status == 404 || error.equals("change must be add, remove or transfer")) {
         return new CommandFailure(
-            ExitCode.FAILED, node + " runs an earlier version, which lacks this");
+            ExitCode.FAILED,
+            node + " runs an earlier version, which lacks this command; upgrade that node first");
       }
       return new CommandFailure(
           isEarly() ? ExitCode.DEGRADED : ExitCode.FAILED, node + ": " + error);

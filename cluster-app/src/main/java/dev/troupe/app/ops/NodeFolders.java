@@ -61,7 +61,8 @@ public final class NodeFolders {
         "--base-port %s differs from the %s of the cluster in %s"
             .formatted(basePort, before.basePort(), before.data());
     if (before.ownPlaces().stream().anyMatch(place -> Disk.isLocked(place.lockFile()))) {
-      throw CommandFailure.usage(differs + ", which runs: `troupe down` first");
+      throw CommandFailure.usage(
+          differs + ", which is running; to move it, run `troupe down` first");
     }
     if (!before.later().added().isEmpty()) {
       throw CommandFailure.usage(

@@ -39,7 +39,9 @@ public final class NodeTls {
           : Optional.empty();
     } catch (BadTlsFile | ConfigException e) {
       throw new CommandFailure(
-          ExitCode.USAGE, "--config: " + e.getMessage() + "; --cacert names whom to trust", e);
+          ExitCode.USAGE,
+          "--config: " + e.getMessage() + "; give the authority's certificate with --cacert",
+          e);
     }
   }
 

@@ -53,7 +53,9 @@ public record ServiceClient(Place node, String role) {
                   ? "no running voter has the role %s: troupe.node.with adds it".formatted(role)
                   : "no running node of this machine has the role %s: `troupe up --with %<s` adds it"
                       .formatted(role))
-          : new CommandFailure(ExitCode.NOBODY, "no node answers");
+          : new CommandFailure(
+              ExitCode.NOBODY,
+              "no node answers; start the nodes, or name their cluster with --data or --config");
     }
     NodeView asked =
         playing.stream()

@@ -56,7 +56,9 @@ public final class ShardsClient {
             .toList();
     spread = nodes.stream().anyMatch(node -> tells(node, SPREAD));
     if (places.isEmpty()) {
-      throw new CommandFailure(ExitCode.NOBODY, "no node of the store answers");
+      throw new CommandFailure(
+          ExitCode.NOBODY,
+          "no node of the store answers; start the nodes, or name their cluster with --data or --config");
     }
   }
 

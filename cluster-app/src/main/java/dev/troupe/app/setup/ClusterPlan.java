@@ -73,7 +73,9 @@ public record ClusterPlan(
       require(
           Member.isHost(host) && !host.matches("[0.:]+|\\[.*|.*\\."),
           "the host '" + host + "' " + Member.HOSTS);
-      require(seen.add(host.toLowerCase(Locale.ROOT)), host + " has a node already");
+      require(
+          seen.add(host.toLowerCase(Locale.ROOT)),
+          host + " has a node already; name each machine once");
       require(
           hosts.size() == 1 || !isLoopback(host),
           "other machines cannot reach "

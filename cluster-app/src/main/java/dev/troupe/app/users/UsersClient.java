@@ -41,9 +41,16 @@ public final class UsersClient {
                         .thenComparing(it -> it.services().path(NAME).hasNonNull("leader"))
                         .thenComparing(UsersClient::knowsWithdrawals)
                         .thenComparing(NodeView::ready))
-                .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, "no voter answers here"));
+                .orElseThrow(
+                    () ->
+                        new CommandFailure(
+                            ExitCode.NOBODY,
+                            "no voter answers here; run this on a voter's machine, or give the administrator's folder with --config"));
     if (!isUpgraded(chosen)) {
-      throw new CommandFailure(ExitCode.DEGRADED, chosen.place().name() + " is not upgraded yet");
+      throw new CommandFailure(
+          ExitCode.DEGRADED,
+          chosen.place().name()
+              + " is not upgraded yet, and knows no users; upgrade all nodes first");
     }
     node = new ServiceClient(chosen.place(), NAME);
   }

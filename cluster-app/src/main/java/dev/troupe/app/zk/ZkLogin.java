@@ -27,7 +27,8 @@ public final class ZkLogin {
    */
   public ZkLogin(String prefix, Optional<String> secret, boolean sasl) {
     if (sasl && secret.isEmpty()) {
-      throw CommandFailure.usage(prefix + "sasl needs a user; " + prefix + "auth names one");
+      throw CommandFailure.usage(
+          prefix + "sasl needs a user; " + prefix + "auth names a file with USER:PASSWORD");
     }
     this.secret = secret;
     this.sasl = sasl;

@@ -24,7 +24,11 @@ public final class ZkNodes {
     List<NodeView> answering =
         new StatusClient().ask(cluster.places()).stream().filter(NodeView::reachable).toList();
     if (answering.isEmpty()) {
-      throw new CommandFailure(ExitCode.NOBODY, "no node of " + cluster.data() + " answers");
+      throw new CommandFailure(
+          ExitCode.NOBODY,
+          "no node of "
+              + cluster.data()
+              + " answers; start the nodes, or name another cluster with --data or --config");
     }
     List<NodeView> playing = answering.stream().filter(node -> service(node).isObject()).toList();
     if (playing.isEmpty()) {
