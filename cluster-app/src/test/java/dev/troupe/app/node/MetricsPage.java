@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
 final class MetricsPage {
 
   private static final Path PAGE = Path.of("../docs/operate/metrics.md");
-  private static final String HEAD =
-      "| metric | type | labels | meaning |\n| --- | --- | --- | --- |\n";
+  private static final String HEAD = "| metric | labels | meaning |\n| --- | --- | --- |\n";
 
   /** A meter's description, name, type and first sample. */
   private static final Pattern METER =
@@ -41,9 +40,12 @@ final class MetricsPage {
     String meaning = meter.group(1);
     String name = meter.group(2);
     assertThat(meaning).as("the description of %s", name).isNotBlank();
+    assertThat(meter.group(3))
+        .as("the type of %s", name)
+        .isEqualTo(name.endsWith("_total") ? "counter" : "gauge");
     String labels =
         LABEL.matcher(meter.group(4)).results().map(it -> it.group(1)).collect(joining(", "));
-    return "| `" + name + "` | " + String.join(" | ", meter.group(3), labels, meaning) + " |\n";
+    return "| `" + name + "` | " + labels + " | " + meaning + " |\n";
   }
 
   /** Compares the page with the meters, or with {@code -Dmetrics.rewrite=true} rewrites it. */
