@@ -166,7 +166,11 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
   private Argument.Time textOrder(String text) {
     boolean bounds =
         place.has(Trait.COMPARED) && place.has(Trait.FRACTION) && !place.has(Trait.STORED);
-    return bounds && MOMENT.matcher(text).matches() && Temporals.hasZone(text)
+    // A time such as 2024-03-01T09:00:00Z is meant to sort as text, and keeps its exact seek.
+    return bounds
+            && MOMENT.matcher(text).matches()
+            && Temporals.hasZone(text)
+            && !text.matches(".{10}T.*Z")
         ? new Argument.Time(text, TimeCollation.TROUPE_TIME_TEXT.clause())
         : null;
   }

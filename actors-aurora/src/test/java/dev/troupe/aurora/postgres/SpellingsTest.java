@@ -156,6 +156,7 @@ class SpellingsTest extends OnePort {
 
     assertState("0A000", () -> run(earlier + "'" + ten + "'"));
     assertThat(run(earlier + "'2024-03-01 09:00:00Z'")).containsExactly(1L);
+    assertThat(run(earlier + "'2024-03-01T09:00:00Z'")).containsExactly(1L, 2L);
     assertThat(run(earlier + "CAST('" + ten + "' AS TEXT)")).containsExactly(1L, 2L);
     assertThat(run(earlier + "CAST('" + ten + "' AS TIMESTAMPTZ)")).containsExactly(1L);
     run("SET stored_time_zone = utc");
