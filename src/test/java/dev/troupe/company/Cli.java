@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The command line as its users meet it: a process with arguments, output and exit status. */
-final class Cli {
+public final class Cli {
 
   /** For the slowest machine; more than `up` and the demo give their nodes to start. */
-  static final Duration LIMIT = Duration.ofMinutes(5);
+  public static final Duration LIMIT = Duration.ofMinutes(5);
 
   /**
    * What came out of a command.
@@ -27,17 +27,17 @@ final class Cli {
    * @param out what it wrote to standard output
    * @param err what it wrote to standard error
    */
-  record Outcome(int status, String out, String err) {
+  public record Outcome(int status, String out, String err) {
 
     /** Fails the test unless the exit status is this one. */
-    Outcome expect(int expected) {
+    public Outcome expect(int expected) {
       assertThat(status).as("exit status; out: %s; err: %s", out, err).isEqualTo(expected);
       return this;
     }
   }
 
   /** A command that is running. */
-  static final class Running {
+  public static final class Running {
     private final Process process;
     private final Path out;
     private final Path err;
@@ -48,7 +48,7 @@ final class Cli {
       this.err = err;
     }
 
-    Process process() {
+    public Process process() {
       return process;
     }
 
@@ -56,7 +56,7 @@ final class Cli {
       return read(out);
     }
 
-    Outcome await() {
+    public Outcome await() {
       try {
         boolean ended = process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (!ended) {
@@ -108,7 +108,7 @@ final class Cli {
   }
 
   /** Starts any command, with its output in temporary files. */
-  static Running start(ProcessBuilder builder) {
+  public static Running start(ProcessBuilder builder) {
     try {
       Path out = Files.createTempFile("troupe-test-", ".out");
       Path err = Files.createTempFile("troupe-test-", ".err");

@@ -9,12 +9,15 @@ import java.net.InetAddress;
 import java.net.Socket;
 
 /** One connection to a node's memcached port, in text, for values without line ends. */
-final class MemcachedClient implements AutoCloseable {
+public final class MemcachedClient implements AutoCloseable {
   private final Socket socket;
   private final BufferedReader in;
 
   MemcachedClient(TestCluster cluster, int node) throws IOException {
-    int port = cluster.node(node).at("/ports/memcached").asInt();
+    this(cluster.node(node).at("/ports/memcached").asInt());
+  }
+
+  public MemcachedClient(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(120_000);
     socket.setTcpNoDelay(true);
@@ -25,16 +28,16 @@ final class MemcachedClient implements AutoCloseable {
     socket.getOutputStream().write((command + "\r\n").getBytes(ISO_8859_1));
   }
 
-  String ask(String command) throws IOException {
+  public String ask(String command) throws IOException {
     send(command);
     return in.readLine();
   }
 
-  String set(String key, String value) throws IOException {
+  public String set(String key, String value) throws IOException {
     return ask("set " + key + " 0 0 " + value.length() + "\r\n" + value);
   }
 
-  String get(String key) throws IOException {
+  public String get(String key) throws IOException {
     send("get " + key);
     return value();
   }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A cluster of real processes in a folder and on ports of its own; gone when it is closed. */
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration POLL = Duration.ofMillis(100);
@@ -47,7 +47,7 @@ final class TestCluster implements AutoCloseable {
   private final int basePort;
   private final List<Cli.Running> commands = new ArrayList<>();
 
-  TestCluster(Path data, int nodes) {
+  public TestCluster(Path data, int nodes) {
     this(data, nodes, 0);
   }
 
@@ -66,16 +66,16 @@ final class TestCluster implements AutoCloseable {
     return this;
   }
 
-  Path data() {
+  public Path data() {
     return data;
   }
 
-  int basePort() {
+  public int basePort() {
     return basePort;
   }
 
   /** Where a node is, 1 to N. */
-  Place place(int i) {
+  public Place place(int i) {
     return Place.of(data, basePort, i);
   }
 
@@ -96,7 +96,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** Kills nodes, and waits until they are gone. */
-  void kill(int... numbers) {
+  public void kill(int... numbers) {
     for (int i : numbers) {
       LocalCluster.process(place(i)).orElseThrow().destroyForcibly();
       assertThat(Waits.until(Cli.LIMIT, POLL, () -> !Disk.isLocked(place(i).lockFile()))).isTrue();
@@ -129,7 +129,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** The same in this JVM, see {@link Cli#execute}. */
-  Outcome execute(String... arguments) {
+  public Outcome execute(String... arguments) {
     return Cli.execute(forThis(arguments));
   }
 
@@ -139,7 +139,7 @@ final class TestCluster implements AutoCloseable {
     return all.toArray(String[]::new);
   }
 
-  Outcome up(String... more) {
+  public Outcome up(String... more) {
     List<String> all = new ArrayList<>(List.of("up", "--detach", "--nodes", "" + nodes));
     all.add("--java-options=" + javaOptions());
     all.addAll(List.of(more));
@@ -147,11 +147,11 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** What {@code status --json} prints. */
-  JsonNode status() {
+  public JsonNode status() {
     return json(execute("status", "--json"));
   }
 
-  static JsonNode json(Outcome outcome) {
+  public static JsonNode json(Outcome outcome) {
     try {
       return JSON.readTree(outcome.out());
     } catch (JsonProcessingException e) {
