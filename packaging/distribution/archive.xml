@@ -82,7 +82,7 @@
         <include>examples/*/pom.xml</include>
         <include>examples/*/src/**</include>
         <!-- What the pages link to; PageLinksTest names a file that is missing here. -->
-        <include>scripts/webhdfs-trial/differences.txt</include>
+        <include>scripts/trials/webhdfs/differences.txt</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/streaming/RefusedProperties.java</include>
         <include>actors-2pc/sim/src/test/java/dev/troupe/tx/StateDiagramsTest.java</include>
         <include>actors-2pc/src/main/java/dev/troupe/tx/CoordinatorTransaction.java</include>
@@ -131,8 +131,8 @@
         <include>packaging/distribution/Dockerfile</include>
         <include>packaging/distribution/conf/alerts.yml</include>
         <include>pom.xml</include>
-        <include>scripts/redis-suite-differences.txt</include>
-        <include>scripts/zookeeper-standin/zookeeper-classes.txt</include>
+        <include>scripts/trials/redis-suite/differences.txt</include>
+        <include>scripts/trials/zookeeper-suite/zookeeper-classes.txt</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

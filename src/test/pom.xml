@@ -86,7 +86,7 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- scripts/on-machines reads it, and then needs no build of its own. -->
+          <!-- scripts/trials/on-machines reads it, and then needs no build of its own. -->
           <execution>
             <id>class-path</id>
             <phase>process-test-classes</phase>

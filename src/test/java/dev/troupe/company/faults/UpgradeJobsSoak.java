@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(
     named = "upgrade.from",
     matches = ".+",
-    disabledReason = "scripts/rolling-upgrade fd3f04f6 -Dtest=UpgradeJobsSoak runs this")
+    disabledReason = "scripts/soak upgrade-jobs runs this")
 class UpgradeJobsSoak {
 
   /** The versions differ on the CR and on the accent. Chunks end at several places of this line. */

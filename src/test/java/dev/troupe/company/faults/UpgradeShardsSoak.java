@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(
     named = "upgrade.from",
     matches = ".+",
-    disabledReason = "scripts/rolling-upgrade builds both versions, and runs this")
+    disabledReason = "scripts/soak upgrade-shards runs this")
 class UpgradeShardsSoak {
   private static final int TRANSACTIONS_PER_STEP = 150;
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What {@code scripts/four-machines} runs, in a network of its own. */
+/** What {@code scripts/trial four-machines} runs, in a network of its own. */
 @Command(
     name = "four-machines",
     mixinStandardHelpOptions = true,

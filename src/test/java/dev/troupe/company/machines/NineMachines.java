@@ -18,7 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What {@code scripts/nine-machines} runs, in a network of its own. */
+/** What {@code scripts/trial nine-machines} runs, in a network of its own. */
 @Command(
     name = "nine-machines",
     mixinStandardHelpOptions = true,

@@ -37,7 +37,8 @@ final class Switch {
    */
   Switch(String address) throws IOException {
     if (NetworkInterface.networkInterfaces().anyMatch(it -> !it.getName().equals("lo"))) {
-      throw new IllegalStateException("not in a network of its own: run scripts/four-machines");
+      throw new IllegalStateException(
+          "not in a network of its own: run scripts/trial four-machines");
     }
     own = address;
     rules(ROUTE_LOOPBACK, "sh", "-e");

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * SSHD's client at a real volume. {@code scripts/fs-trial} has OpenSSH's clients, and the faults.
+ * SSHD's client at a real volume. {@code scripts/trial sftp} has OpenSSH's clients, and the faults.
  */
 @Timeout(120)
 class SftpFilesTest {

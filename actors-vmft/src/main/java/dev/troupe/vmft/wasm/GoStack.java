@@ -19,7 +19,7 @@ import run.endive.wasm.types.ValType;
  * return address ({@code wasm_pc_f_loop}). None of this is promised by Go.
  */
 final class GoStack implements CallStack {
-  /** Those with which scripts/vm-trial has passed. */
+  /** Those with which {@code scripts/trial vm} has passed. */
   private static final List<String> TESTED = List.of("1.26");
 
   /** Takes the place at which to go on, and returns whether its caller must return as well. */

@@ -7,7 +7,7 @@ import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.Step;
 import org.junit.jupiter.api.Test;
 
-/** With a module in the shape of Go's. scripts/vm-trial runs those of the real compiler. */
+/** With a module in the shape of Go's. {@code scripts/trial vm} runs the real compiler's. */
 class GoStackTest {
   /**
    * The loop goes on with the function that {@code $next} names, as Go's does by return address.

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The folders of {@code troupe init}; {@code scripts/three-machines} runs them on several machines.
+ * The folders of {@code troupe init}; {@code scripts/trial three-machines} runs them on several
+ * machines.
  */
 class InitTest {
   @TempDir private Path top;

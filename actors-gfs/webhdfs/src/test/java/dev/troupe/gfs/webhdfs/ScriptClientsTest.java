@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The requests of fsspec, HdfsCLI and npm's webhdfs. scripts/webhdfs-trial runs the clients. */
+/** The requests of fsspec, HdfsCLI and npm's webhdfs. {@code scripts/trial webhdfs} runs them. */
 @Timeout(120)
 class ScriptClientsTest {
 
