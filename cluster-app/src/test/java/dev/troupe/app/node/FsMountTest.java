@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code troupe fs mount} with the real kernel, on a node in this JVM. */
 class FsMountTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final Path CHECKS = Path.of("../scripts/mount-trial").toAbsolutePath();
+  private static final Path CHECKS = Path.of("../scripts/trials/mount").toAbsolutePath();
 
   @TempDir Path data;
   @TempDir Path here;
