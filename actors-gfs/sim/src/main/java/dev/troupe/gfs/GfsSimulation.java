@@ -83,11 +83,15 @@ public final class GfsSimulation implements Simulation<CountedReport> {
 
   @Override
   public CountedReport run(long seed) {
-    return run(seed, true);
+    return run(seed, true, rare -> {});
   }
 
-  /** A seed that has found something without stalls and holes is replayed without them. */
-  CountedReport run(long seed, boolean withStallsAndHoles) {
+  /**
+   * A seed that has found something without stalls and holes is replayed without them.
+   *
+   * @param reached is told each rare case that the run has reached
+   */
+  CountedReport run(long seed, boolean withStallsAndHoles, Consumer<RareCase> reached) {
     List<String> names = new ArrayList<>();
     for (int i = 1; i <= users(); i++) {
       names.add("user" + i);
@@ -141,6 +145,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       deleter.read(audit);
       audit.read(claims);
       audit.read(records);
+      world.watch.reached().forEach(reached);
       return report(
           world,
           users,

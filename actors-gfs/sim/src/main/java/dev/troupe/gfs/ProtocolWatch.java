@@ -20,6 +20,7 @@ import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
@@ -48,6 +49,8 @@ final class ProtocolWatch {
   private final Map<Long, TreeMap<Long, byte[]>> acknowledged = new TreeMap<>();
   private final Map<Order, ReplicaOrder> orders = new HashMap<>();
   private final Map<Holder, Long> shortenedIn = new HashMap<>();
+  private final Map<Order, Integer> copiedInLife = new HashMap<>();
+  private final Set<RareCase> reached = EnumSet.noneOf(RareCase.class);
   private final Set<Object> counted = new HashSet<>();
   private final Map<String, Long> counts = new HashMap<>();
 
@@ -72,8 +75,12 @@ final class ProtocolWatch {
       acknowledged(node + " in life " + life, write, written.offset());
     } else if (message instanceof ReplicaOrder order) {
       orders.put(new Order(to.node(), order.id()), order);
+      if (order instanceof CopyReplica) {
+        copiedInLife.putIfAbsent(new Order(to.node(), order.id()), Integer.MAX_VALUE);
+      }
     } else if (message instanceof ReplicaDone done) {
       done(node, done);
+      noteLateCopy(new Order(node, done.id()), life, done);
     } else {
       count(message);
     }
@@ -160,6 +167,22 @@ final class ProtocolWatch {
     } else if (order != null) {
       count("refused orders", done);
     }
+  }
+
+  private void noteLateCopy(Order order, int life, ReplicaDone done) {
+    if (done.refusal() == null) {
+      copiedInLife.replace(order, life);
+    } else if (done.refusal() == Refusal.STALE && copiedInLife.getOrDefault(order, life) < life) {
+      reach(RareCase.LATE_ORDER_TO_COPY_REFUSED);
+    }
+  }
+
+  void reach(RareCase rare) {
+    reached.add(rare);
+  }
+
+  Set<RareCase> reached() {
+    return reached;
   }
 
   private void count(KryoMessage message) {

@@ -219,12 +219,16 @@ final class ReplicaDamage {
         world.sim.trace("LOST: the end of " + FoundReplica.log(handle) + " on " + victim.name());
         shortened++;
         // The crash may have left a hole in the log, which hides its version until the replay.
-        long version =
-            Math.max(
-                FoundReplica.of(victim.files(), handle).version(),
-                FoundReplica.replayed(victim.files(), handle).version());
-        world.watch.shortened(victim.name(), handle, version);
+        long seen = FoundReplica.of(victim.files(), handle).version();
+        long replayed = FoundReplica.replayed(victim.files(), handle).version();
+        if (replayed > seen) {
+          world.watch.reach(RareCase.VERSION_HIDDEN_BY_A_HOLE);
+        }
+        world.watch.shortened(victim.name(), handle, Math.max(seen, replayed));
         FoundReplica.shortenLog(victim.files(), handle, random.nextInt(1, 4));
+      } else if (isElsewhere(victim, handle)
+          && !isOnOneOf(server -> !server.equals(victim.name()) && disksWork(server), handle)) {
+        world.watch.reach(RareCase.OTHER_REPLICA_ON_A_DEAD_DISK);
       }
     }
     victim.restart();
@@ -233,8 +237,11 @@ final class ReplicaDamage {
   /** A disk that works again counts only when its chunkserver has taken it back. */
   private boolean hasAllDisks(String server) {
     ChunkServerStatus status = world.chunkServers.status(server);
-    return status.disks().stream().noneMatch(disk -> disk.failed())
-        && world.chunkServers.disks(server).stream().allMatch(disk -> disk.health == Health.GOOD);
+    return status.disks().stream().noneMatch(disk -> disk.failed()) && disksWork(server);
+  }
+
+  private boolean disksWork(String server) {
+    return world.chunkServers.disks(server).stream().allMatch(disk -> disk.health == Health.GOOD);
   }
 
   Counts exercised() {

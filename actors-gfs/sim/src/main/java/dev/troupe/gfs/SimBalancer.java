@@ -71,15 +71,19 @@ final class SimBalancer {
     SimFiles files = world.sim.node(from.node()).files();
     Set<Long> movable = new TreeSet<>(FoundReplica.handles(files));
     FoundReplica.handles(world.sim.node(to.node()).files()).forEach(movable::remove);
-    // A chunk that lacks a replica is copied, not moved, which Audit.awaitReplicas demands next.
     Map<Long, List<String>> holders = holders(movable);
-    movable.removeIf(handle -> holders.get(handle).size() < replication.getOrDefault(handle, 0));
     // With an empty replica nothing was acknowledged, and a move would copy nothing.
     movable.removeIf(handle -> holders.get(handle).stream().anyMatch(at -> isEmpty(at, handle)));
     for (long handle : movable) {
       int bytes = FoundReplica.of(files, handle).bytes().length;
       double left = (double) (from.usedBytes() - bytes - SLACK) / room(from);
-      if (bytes > 0 && left > (double) (to.usedBytes() + bytes) / room(to)) {
+      if (bytes == 0 || left <= (double) (to.usedBytes() + bytes) / room(to)) {
+        continue;
+      }
+      if (holders.get(handle).size() < replication.getOrDefault(handle, 0)) {
+        // Such a chunk is copied, not moved, which Audit.awaitReplicas demands next.
+        world.watch.reach(RareCase.UNMOVED_CHUNK_LACKS_A_REPLICA);
+      } else {
         throw world.sim.failure(Rule.BALANCED, from + " could give " + handle + " to " + to);
       }
     }

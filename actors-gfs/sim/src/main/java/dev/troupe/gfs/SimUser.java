@@ -330,6 +330,7 @@ final class SimUser {
             own.doubt(from, to);
           } else {
             // It may still arrive, and would no longer be refused if the paths were used again.
+            world.watch.reach(RareCase.RENAME_OF_A_DEAD_CLIENT);
             own.doubt(from, from.content);
             own.doubt(to, to.content);
           }

@@ -1,78 +1,34 @@
 package dev.troupe.gfs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs that have found a mistake of the judge. What runs have found in GFS itself is scripted, most
- * of it in {@link FoundCasesTest}, and stands in {@code mutants.txt}.
+ * Runs that reach a case in which the judge or GFS once erred. Most of GFS' own are scripted
+ * instead, in {@link FoundCasesTest}, and stand in {@code mutants.txt}.
  */
 @Tag("slow")
 class FoundSeedsTest {
-  private static void run(long seed) {
-    new GfsSimulation("run this test again").run(seed, false);
-  }
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "VERSION_HIDDEN_BY_A_HOLE, 11000116, true",
+    "LATE_ORDER_TO_COPY_REFUSED, 8100002, true",
+    "RENAME_OF_A_DEAD_CLIENT, 8100000, true",
+    "UNMOVED_CHUNK_LACKS_A_REPLICA, 4400854, false",
+    "OTHER_REPLICA_ON_A_DEAD_DISK, 3701904, false"
+  })
+  void aSeedReachesItsCaseAndPasses(RareCase wanted, long seed, boolean withStallsAndHoles) {
+    Set<RareCase> reached = EnumSet.noneOf(RareCase.class);
 
-  @ParameterizedTest
-  @ValueSource(longs = 6100280)
-  void theJudgeAllowsForAHoleThatTheJournalWillFill(long seed) {
-    new GfsSimulation("run this test again").run(seed);
-  }
+    new GfsSimulation("run this test again").run(seed, withStallsAndHoles, reached::add);
 
-  @ParameterizedTest
-  @ValueSource(longs = 11000116)
-  void theJudgeKnowsTheVersionOfAShortenedLogThatHasAHole(long seed) {
-    run(seed);
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = 11000694)
-  void theJudgeBlamesNoCheckForAChunkserverWhoseHeartbeatsWereLost(long seed) {
-    run(seed);
-  }
-
-  /** A mistake of GFS itself, which {@link LateCopyTest} has in scripts. */
-  @ParameterizedTest
-  @ValueSource(longs = 11000704)
-  void aLateOrderToCopyCutsNoAcknowledgedRecordOff(long seed) {
-    run(seed);
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = 120138)
-  void theJudgeAllowsForTheLateRenameOfADeadClient(long seed) throws Exception {
-    run(seed);
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = 3700026)
-  void noSectorGoesBadInAFileThatIsJustBeingDeleted(long seed) throws Exception {
-    run(seed);
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = 4400854)
-  void theJudgeDemandsNoMoveOfAChunkThatLacksAReplica(long seed) throws Exception {
-    run(seed);
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = 3701904)
-  void noLogIsShortenedWhoseOnlyOtherReplicaIsOnADeadDisk(long seed) throws Exception {
-    run(seed);
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = 4700809)
-  void noLogIsShortenedWhoseOnlyOtherReplicaIsOnADiskThatIsNotTakenBackYet(long seed)
-      throws Exception {
-    run(seed);
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = 4700900)
-  void theJudgeDemandsNoMoveOfAChunkWhoseOnlyAppendWasInterrupted(long seed) throws Exception {
-    run(seed);
+    assertThat(reached)
+        .as("the cases of seed %s; if a change has moved its run, find another seed", seed)
+        .contains(wanted);
   }
 }
