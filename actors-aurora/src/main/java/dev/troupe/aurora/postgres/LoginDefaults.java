@@ -22,8 +22,13 @@ final class LoginDefaults {
     return switch (startup.getOrDefault("application_name", "")) {
       case "postgres.js" -> Map.of(STYLE, "json");
       case "psql" -> Map.of(STYLE, "printed");
-      // A client that asks for a style of dates is going to parse them.
-      default -> startup.containsKey("datestyle") ? Map.of(TYPES, "dates") : Map.of();
+      default ->
+          Map.of(
+              STYLE,
+              startup.containsKey("client_encoding") ? "strict" : "plain",
+              // A client that asks for a style of dates is going to parse them.
+              TYPES,
+              startup.containsKey("datestyle") ? "dates" : "auto");
     };
   }
 }

@@ -101,9 +101,9 @@ final class ParameterTypes {
         && (type == SqlType.ANY || type == SqlType.NONE)
         && !signature.parameters().isEmpty()) {
       return Parameters.JSON;
-    } else if (style == Style.JSON && type == SqlType.BOOLEAN) {
+    } else if ((style == Style.JSON || style == Style.STRICT) && type == SqlType.BOOLEAN) {
       return Parameters.INT8;
-    } else if (type.isNumber() && (fraction || style == Style.NUMERIC)) {
+    } else if (type.isNumber() && style != Style.STRICT && (fraction || style == Style.NUMERIC)) {
       return Parameters.NUMERIC;
     }
     ColumnType known =

@@ -32,7 +32,8 @@ record ResultTypes(Signature signature, TypeSettings settings) {
   /** JavaScript's drivers make the string "0" of an int8, which is true. So a bit is an int4. */
   private ColumnType announced(SqlColumn column, int index, boolean unbound) {
     SqlType type = type(column, index);
-    boolean scans = unbound && is(Style.PLAIN);
+    boolean scans =
+        unbound && (is(Style.PLAIN) || (is(Style.STRICT) && settings.sendsDates(false)));
     if (scans && SqlType.isWide(column.declaredType())) {
       return ColumnType.NUMERIC;
     } else if (type == SqlType.BIT && (!is(Style.JDBC) || settings.postgresTypes())) {
@@ -131,7 +132,8 @@ record ResultTypes(Signature signature, TypeSettings settings) {
   /** A client that asks for types before the run, and JDBC's getLong, read a number from text. */
   private boolean fits(ColumnType told, Object value, boolean learnt) {
     boolean numberAsText = told == ColumnType.TEXT && value instanceof Number;
-    boolean readsIt = !settings.postgresTypes() && (is(Style.JDBC) || (is(Style.PLAIN) && !learnt));
+    boolean asked = (is(Style.PLAIN) || is(Style.STRICT)) && !learnt;
+    boolean readsIt = !settings.postgresTypes() && (is(Style.JDBC) || asked);
     return is(Style.PRINTED) || (told.holds(value) && (readsIt || !numberAsText));
   }
 }

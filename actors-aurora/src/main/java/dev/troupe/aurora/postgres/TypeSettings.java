@@ -16,6 +16,8 @@ record TypeSettings(Style style, String dates, TimeCollation storedZone, boolean
   /** The values of {@code type_style}. */
   enum Style {
     PLAIN,
+    /** Each parameter has its column's type, for drivers that bind no value to {@code cstring}. */
+    STRICT,
     /** Values have PostgreSQL's types, and parameters that are numbers or truth values numeric. */
     NUMERIC,
     /** Parameters and results without a type are described as JSON, which tells 7 from "7". */

@@ -65,7 +65,7 @@ final class Variables {
                 "serializable|repeatable read|read (un)?committed"),
             new Variable("bytea_output", "hex", false, "hex"),
             new Variable(TYPES, "auto", false, "auto|dates|" + TRUE + "|" + FALSE),
-            new Variable(STYLE, "plain", false, "plain|numeric|json|jdbc|printed"),
+            new Variable(STYLE, "plain", false, "plain|strict|numeric|json|jdbc|printed"),
             new Variable(STORED_ZONE, "unknown", false, "unknown|utc|local"),
             new Variable(TIMEOUT, "0", false, DURATION.pattern()),
             new Variable("application_name", "", true, ".*"),

@@ -8,10 +8,15 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.net.Socket;
+import java.sql.ParameterMetaData;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -338,6 +343,25 @@ class SpellingsTest extends OnePort {
       assertThat(Frames.inShort(socket.getInputStream().readAllBytes()))
           .isEqualTo(
               "Z:I 1 2 C:INSERT 0 1 1 2 C:UPDATE 1 1 2 C:DELETE 1 C:DELETE 1 Z:I 1 E:42P18 Z:I");
+    }
+  }
+
+  /** tokio-postgres binds an i64 only to int8, and a string only to text. */
+  @Test
+  void aLoginThatNamesItsEncodingIsToldPlainTypes() throws SQLException {
+    run(
+        "SET type_style = "
+            + LoginDefaults.of(Map.of("client_encoding", "UTF8")).get("type_style"));
+    String sql =
+        "SELECT at, day FROM t WHERE id > ? AND rowid = ? AND ok = ? AND at > ? AND day = ?";
+    try (PreparedStatement statement = db.prepareStatement(sql)) {
+      ParameterMetaData told = statement.getParameterMetaData();
+      List<String> types = new ArrayList<>();
+      for (int i = 1; i <= told.getParameterCount(); i++) {
+        types.add(told.getParameterTypeName(i));
+      }
+      assertThat(types).containsExactly("int8", "int8", "int8", "text", "text");
+      assertThat(statement.getMetaData().getColumnType(1)).isEqualTo(Types.VARCHAR);
     }
   }
 
