@@ -19,8 +19,9 @@ import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
-import dev.troupe.mapreduce.task.input.RangeCut;
 import dev.troupe.mapreduce.task.input.RecordLines;
+import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.table.RangeCut;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -292,7 +293,7 @@ public final class GfsJobFiles implements JobFiles {
     if (RecordLines.isHead(head)) {
       return lines(job, split, head);
     }
-    Optional<RangeCut> ranges = RangeCut.of(job, split, head);
+    Optional<RangeCut> ranges = TableInput.ranges(job, split, head);
     if (ranges.isPresent()) {
       return splits.ranges(split, ranges.get());
     }

@@ -7,7 +7,7 @@ import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
-import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.packing.PackedFormat;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +48,7 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
   /** A file that cannot be read, such as one with a lost chunk, is left to its task. */
   private static CompletionStage<byte[]> head(JobFiles files, String path) {
     return files
-        .head(path, Packing.HEAD)
+        .head(path, PackedFormat.HEAD)
         .exceptionallyCompose(
             failure -> {
               if (JobFilesException.isLasting(failure)) {

@@ -8,7 +8,7 @@ import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
-import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.input.Packing;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.mapreduce.task.input.TableInput;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +21,7 @@ final class VersionMark {
   private VersionMark() {}
 
   static JobSpec addIfNeeded(JobSpec spec) {
-    if (TableParameters.areUsed(spec)) {
+    if (TableInput.readsOrWritesTable(spec)) {
       return spec.withOutputFolder(TABLES + spec.outputFolder());
     }
     return JobFormat.needsCurrent(spec)

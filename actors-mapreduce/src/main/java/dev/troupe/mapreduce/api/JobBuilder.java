@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.join.JoinMapper;
 import dev.troupe.mapreduce.task.join.JoinReducer;
 import dev.troupe.mapreduce.task.join.JoinTypes;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.RecordColumns;
@@ -280,7 +281,7 @@ public final class JobBuilder {
     if (reduces == 0
         || groupBy != null
         || stored != input
-        || TableParameters.output(parameters).isPresent()
+        || OutputKinds.table(parameters).isPresent()
         || parameters.asMap().containsKey(InputParameters.MALFORMED)
         || mapperName.equals(MapperInputs.SEVERAL)
         || !SideFiles.of(parameters.asMap()).isEmpty()
@@ -333,10 +334,11 @@ public final class JobBuilder {
     if (output == OutputKind.PAIRS) {
       return output;
     } else if (output != OutputKind.TEXT) {
-      parameter(TableParameters.OUTPUT, output.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      parameter(OutputKinds.KIND, output.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
-    Optional<OutputKind> table = TableParameters.output(parameters);
+    Optional<OutputKind> table = OutputKinds.table(parameters);
     if (table.isPresent()) {
+      TableParameters.checkOutput(parameters);
       OutputPacking.forTable(table.get(), parameters).forEach(this::set);
     } else if (!parameters.get(TableParameters.FOLDERS, "").isEmpty()) {
       throw new IllegalArgumentException(

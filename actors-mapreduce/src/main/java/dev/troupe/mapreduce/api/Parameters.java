@@ -1,9 +1,11 @@
 package dev.troupe.mapreduce.api;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What {@code -D name=value} has set. */
 public final class Parameters {
@@ -41,6 +43,17 @@ public final class Parameters {
       throw new IllegalArgumentException(
           "the parameter " + name + " must be a whole number, not '" + value + "'", e);
     }
+  }
+
+  /** Which of these values the parameter has; the first if it is not set. */
+  @InternalApi
+  public String choice(String name, String... choices) {
+    String value = get(name, choices[0]);
+    if (!List.of(choices).contains(value)) {
+      throw new IllegalArgumentException(
+          "%s must be %s, not '%s'".formatted(name, String.join(" or ", choices), value));
+    }
+    return value;
   }
 
   public SortedMap<String, String> asMap() {

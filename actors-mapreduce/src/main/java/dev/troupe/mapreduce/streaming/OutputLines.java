@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.BadValue;
-import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -21,7 +21,7 @@ final class OutputLines {
   OutputLines(StreamSettings settings, Context<byte[], Nothing> context) {
     this.separator = settings.outputSeparator();
     this.context = context;
-    rows = TableParameters.output(context.parameters()).isPresent();
+    rows = OutputKinds.table(context.parameters()).isPresent();
   }
 
   void write(byte[] key, byte[] value) {

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
@@ -40,8 +41,7 @@ public final class StreamingJob implements Job {
   public void define(JobBuilder job) {
     StreamSettings settings = new StreamSettings(job.parameters());
     check(settings);
-    if (TableParameters.output(job.parameters()).orElse(OutputKind.JSON_LINES)
-            != OutputKind.JSON_LINES
+    if (OutputKinds.table(job.parameters()).orElse(OutputKind.JSON_LINES) != OutputKind.JSON_LINES
         || settings.find(TableParameters.FOLDERS).isPresent()) {
       throw new IllegalArgumentException(
           "a streaming job gives rows with -D output.kind=json-lines; `mr convert` makes other formats and folders of them");

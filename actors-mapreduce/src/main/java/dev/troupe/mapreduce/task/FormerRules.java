@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.input.Packing;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -24,9 +24,10 @@ import dev.troupe.mapreduce.task.join.JoinTypes;
 import dev.troupe.mapreduce.task.output.PairWriter;
 import dev.troupe.mapreduce.task.output.TableWriter;
 import dev.troupe.mapreduce.task.output.Target;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
+import dev.troupe.mapreduce.task.rows.RowReader;
 import dev.troupe.mapreduce.task.sort.SortSettings;
 import dev.troupe.mapreduce.task.table.OutputColumns;
-import dev.troupe.mapreduce.task.table.RowReader;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.Codec;
 import dev.troupe.mapreduce.task.type.Codecs;
@@ -99,7 +100,7 @@ public final class JobClasses {
 
   /** A streaming job's programs print their rows as lines. */
   private boolean writesRows() {
-    return TableParameters.output(job).isPresent() && !StreamingJob.runsPrograms(job);
+    return OutputKinds.table(job).isPresent() && !StreamingJob.runsPrograms(job);
   }
 
   /** The classes for a map task of the same job, which may have another mapper. */
@@ -342,7 +343,7 @@ public final class JobClasses {
     return codec(
         mapper.get(2),
         job.mapper(),
-        TableParameters.readsTable(job) ? Codecs::ofTableKey : Codecs::ofKey);
+        TableInput.readsTable(job) ? Codecs::ofTableKey : Codecs::ofKey);
   }
 
   Codec<Object> values() {

@@ -3,7 +3,7 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.InputParameters;
-import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.input.Packing;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Tells apart the workers, and the jobs, of a cluster in which two releases run side by side. */

@@ -9,8 +9,9 @@ import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.input.Inputs;
-import dev.troupe.mapreduce.task.input.RangeCut;
-import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.packing.PackedFormat;
+import dev.troupe.mapreduce.task.table.RangeCut;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -121,7 +122,7 @@ public final class LocalFiles {
   }
 
   private static byte[] head(String path) throws IOException {
-    return read(path, 0, Packing.HEAD);
+    return read(path, 0, PackedFormat.HEAD);
   }
 
   private static byte[] read(String path, long offset, long length) throws IOException {
@@ -145,7 +146,7 @@ public final class LocalFiles {
       bundle(split, to);
       return;
     }
-    Optional<RangeCut> ranges = RangeCut.of(job, split, head);
+    Optional<RangeCut> ranges = TableInput.ranges(job, split, head);
     if (ranges.isPresent()) {
       ranges.get().copy(Path.of(split.path()), to);
       return;

@@ -3,7 +3,7 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.jobs.Same;
-import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
@@ -22,7 +22,7 @@ final class UndecodedText implements Codec<Object> {
     boolean unread =
         job.reducer().equals(Same.class.getName())
             && job.output() == OutputKind.TEXT
-            && TableParameters.output(job).isEmpty()
+            && OutputKinds.table(job).isEmpty()
             && keys.getClass() == Codecs.of(String.class).getClass();
     return unread ? new UndecodedText() : keys;
   }

@@ -11,7 +11,8 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.Same;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.input.MapInput;
-import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.input.Packing;
+import dev.troupe.mapreduce.task.packing.PackedFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -184,7 +185,7 @@ class PackedInputTest {
       }
       for (String charset : List.of("UTF-8", "UTF-16BE", "UTF-16LE", "UTF-32BE", "UTF-32LE")) {
         byte[] bytes = text.toString().getBytes(Charset.forName(charset));
-        byte[] head = Arrays.copyOf(bytes, Math.min(bytes.length, Packing.HEAD));
+        byte[] head = Arrays.copyOf(bytes, Math.min(bytes.length, PackedFormat.HEAD));
         assertThat(Packing.isPacked(job, head)).as("%s in %s", text, charset).isFalse();
       }
     }

@@ -25,8 +25,8 @@ import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Convert;
-import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -344,9 +344,9 @@ final class MrJobCommands {
     @Override
     JobRequest request() {
       if (format != null) {
-        parameters.put(TableParameters.OUTPUT, format);
+        parameters.put(OutputKinds.KIND, format);
       }
-      parameters.putIfAbsent(TableParameters.OUTPUT, "parquet");
+      parameters.putIfAbsent(OutputKinds.KIND, "parquet");
       for (String type : types) {
         int mark = type.lastIndexOf('=');
         if (mark < 1) {

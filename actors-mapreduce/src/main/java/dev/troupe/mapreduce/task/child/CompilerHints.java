@@ -15,7 +15,7 @@ final class CompilerHints {
               "MapOutput::emitAsBytes",
               "ReduceRun$Emitter::emit",
               "CombinerCalls::combine",
-              "table.RowReader::next",
+              "rows.RowReader::next",
               "input.LineReader::next",
               "input.LineScanner::fill",
               "input.LineScanner::skipLine",

@@ -11,7 +11,7 @@ import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
-import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.mapreduce.task.input.TableInput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -143,7 +143,8 @@ public final class ProcessTaskRunner implements TaskRunner {
 
   private ChildOrder order(Optional<MapTask> map, Optional<ReduceTask> reduce) {
     boolean tables =
-        TableParameters.areUsed(map.map(MapTask::job).orElseGet(() -> reduce.orElseThrow().job()));
+        TableInput.readsOrWritesTable(
+            map.map(MapTask::job).orElseGet(() -> reduce.orElseThrow().job()));
     lastHadTables = tables;
     return new ChildOrder(map, reduce, Optional.empty(), settings.engine(), classPathJobs, tables);
   }

@@ -11,7 +11,7 @@ import dev.troupe.mapreduce.jobs.DecimalSum;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TemporaryFolder;
-import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ final class TableRehearsal {
   }
 
   private static void run(Job job, Path output, Path... inputs) throws IOException, TaskFailure {
-    Map<String, String> parameters = Map.of(TableParameters.OUTPUT, "parquet", "job.reducers", "2");
+    Map<String, String> parameters = Map.of(OutputKinds.KIND, "parquet", "job.reducers", "2");
     List<String> paths = Stream.of(inputs).map(Path::toString).toList();
     LocalRunner.toEnd(
         JobBuilder.describe(job, paths, output.toString(), parameters, Optional.empty()),

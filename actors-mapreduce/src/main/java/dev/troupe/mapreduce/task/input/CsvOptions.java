@@ -50,19 +50,17 @@ record CsvOptions(
       throw new IllegalArgumentException(SKIP_LINES + " must be 0 or more, not " + skipLines);
     }
     Quote quote =
-        Quote.valueOf(
-            InputParameters.choice(parameters, QUOTE, "auto", "double", NONE)
-                .toUpperCase(Locale.ROOT));
+        Quote.valueOf(parameters.choice(QUOTE, "auto", "double", NONE).toUpperCase(Locale.ROOT));
     String[] escapes =
         quote == Quote.NONE ? new String[] {NONE} : new String[] {"quote", "backslash"};
     return new CsvOptions(
         Optional.ofNullable(parameters.asMap().get(SEPARATOR)).map(CsvOptions::separator),
-        InputParameters.choice(parameters, HEADER, "true", "false").equals("true"),
+        parameters.choice(HEADER, "true", "false").equals("true"),
         !parameters.asMap().containsKey(HEADER),
         skipLines,
-        InputParameters.choice(parameters, ESCAPE, escapes).equals("backslash"),
-        InputParameters.choice(parameters, UNEVEN, "false", "true").equals("true"),
-        InputParameters.choice(parameters, MULTILINE, "true", "false").equals("true"),
+        parameters.choice(ESCAPE, escapes).equals("backslash"),
+        parameters.choice(UNEVEN, "false", "true").equals("true"),
+        parameters.choice(MULTILINE, "true", "false").equals("true"),
         quote);
   }
 

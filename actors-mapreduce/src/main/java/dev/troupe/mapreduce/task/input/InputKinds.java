@@ -47,8 +47,7 @@ public final class InputKinds {
     if (!parameters.asMap().containsKey(KIND)) {
       return Optional.empty();
     }
-    String name =
-        InputParameters.choice(parameters, KIND, "text", "csv", "json-lines", "reader", "table");
+    String name = parameters.choice(KIND, "text", "csv", "json-lines", "reader", "table");
     return Optional.of(InputKind.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')));
   }
 

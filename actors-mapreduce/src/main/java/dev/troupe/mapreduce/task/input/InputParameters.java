@@ -1,7 +1,6 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.Parameters;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.pekko.annotation.InternalApi;
@@ -47,17 +46,6 @@ public final class InputParameters {
   }
 
   static boolean replacesMalformed(Parameters parameters) {
-    return choice(parameters, MALFORMED, "fail", "replace").equals("replace");
-  }
-
-  /** Which of these values the parameter has; the first if it is not set. */
-  @InternalApi
-  public static String choice(Parameters parameters, String name, String... values) {
-    String value = parameters.get(name, values[0]);
-    if (!List.of(values).contains(value)) {
-      throw new IllegalArgumentException(
-          "%s must be %s, not '%s'".formatted(name, String.join(" or ", values), value));
-    }
-    return value;
+    return parameters.choice(MALFORMED, "fail", "replace").equals("replace");
   }
 }

@@ -8,7 +8,7 @@ import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
-import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.packing.PackedFormat;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
@@ -80,7 +80,7 @@ public final class Inputs {
     return (kind == InputKind.CSV || kind == InputKind.TABLE)
             && !CsvOptions.of(new Parameters(job.parameters())).multiline()
         ? LONGEST_HEAD
-        : Packing.HEAD;
+        : PackedFormat.HEAD;
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.packing.BinaryCheck;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

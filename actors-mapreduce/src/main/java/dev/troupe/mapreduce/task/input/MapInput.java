@@ -10,7 +10,7 @@ import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.packing.ArrayInput;
-import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.packing.PackedFormat;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -119,7 +119,7 @@ public final class MapInput implements AutoCloseable {
     String path = new String(bundle.readNBytes(bundle.readInt()), UTF_8);
     Split file = FileList.whole(path, bundle.readLong());
     blocks = new Blocks();
-    PushbackInputStream in = new PushbackInputStream(blocks, Packing.HEAD);
+    PushbackInputStream in = new PushbackInputStream(blocks, PackedFormat.HEAD);
     byte[] head = peek(in);
     refuse(Packing.refusal(job, path, head));
     piece = plainOrUnpacked(file, head, in);
@@ -135,14 +135,14 @@ public final class MapInput implements AutoCloseable {
   }
 
   static InputPiece unpacked(JobSpec job, String path, InputStream content) throws IOException {
-    PushbackInputStream unpacked = new PushbackInputStream(content, Packing.HEAD);
+    PushbackInputStream unpacked = new PushbackInputStream(content, PackedFormat.HEAD);
     byte[] contentHead = peek(unpacked);
     refuse(Packing.refusalOfContent(job, path, contentHead));
     return new InputPiece(FileList.whole(path, UNKNOWN_LENGTH), contentHead, unpacked);
   }
 
   static byte[] peek(PushbackInputStream in) throws IOException {
-    byte[] head = in.readNBytes(Packing.HEAD);
+    byte[] head = in.readNBytes(PackedFormat.HEAD);
     in.unread(head);
     return head;
   }

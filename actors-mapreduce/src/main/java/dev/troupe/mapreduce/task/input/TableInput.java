@@ -6,13 +6,18 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
-import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.packing.PackedFormat;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.BinaryRows;
 import dev.troupe.mapreduce.task.table.RandomInput;
+import dev.troupe.mapreduce.task.table.RangeCut;
+import dev.troupe.mapreduce.task.table.RangeFile;
 import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,8 +25,10 @@ import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Tells a table's format by the first bytes of each file, and opens its rows. */
@@ -48,6 +55,12 @@ public final class TableInput {
     return InputKinds.of(job) == InputKind.TABLE ? BinaryFormat.nameOf(head) : Optional.empty();
   }
 
+  /** Chooses the ranges that a split needs; empty if the job reads this file as a stream. */
+  public static Optional<RangeCut> ranges(JobSpec job, Split split, byte[] head) {
+    return binaryFormat(job, head)
+        .map(name -> new RangeCut(BinaryFormat.named(name), split, TableParameters.wanted(job)));
+  }
+
   /** Whether the job reads a table, and this file of it as CSV. */
   static boolean isCsv(JobSpec job, byte[] head) {
     return InputKinds.of(job) == InputKind.TABLE
@@ -65,7 +78,7 @@ public final class TableInput {
   private static boolean begins(Pattern format, JobSpec job, byte[] head) {
     TextEncoding encoding = TextEncoding.of(head, new Parameters(job.parameters()));
     return format
-        .matcher(new String(head, 0, Math.min(head.length, Packing.HEAD), encoding.charset()))
+        .matcher(new String(head, 0, Math.min(head.length, PackedFormat.HEAD), encoding.charset()))
         .lookingAt();
   }
 
@@ -119,7 +132,7 @@ public final class TableInput {
   }
 
   private static Rows text(JobSpec job, InputPiece piece, BadInput bad) throws IOException {
-    PushbackInputStream in = new PushbackInputStream(piece.in(), Packing.HEAD);
+    PushbackInputStream in = new PushbackInputStream(piece.in(), PackedFormat.HEAD);
     byte[] head = RecordLines.isHead(piece.head()) ? MapInput.peek(in) : piece.head();
     checkMark(job, piece.split().path(), head);
     TextReaders readers =
@@ -136,7 +149,7 @@ public final class TableInput {
   public static Rows whole(JobSpec job, String path, RandomInput file, BadInput bad)
       throws IOException {
     Split split = FileList.whole(path, file.length());
-    byte[] head = file.bytes(new RandomInput.Range(0, Math.min(Packing.HEAD, file.length())));
+    byte[] head = file.bytes(new RandomInput.Range(0, Math.min(PackedFormat.HEAD, file.length())));
     Optional<BinaryFormat> format = BinaryFormat.nameOf(head).map(BinaryFormat::named);
     if (format.isPresent()) {
       return new BinaryRows(job, format.get(), file, split, () -> {});
@@ -150,5 +163,20 @@ public final class TableInput {
             ? MapInput.unpacked(job, path, Packing.unpack(job, split, head, in))
             : new InputPiece(split, head, in),
         bad);
+  }
+
+  /** Whether the job reads or writes a table. */
+  public static boolean readsOrWritesTable(JobSpec job) {
+    return OutputPacking.isForTable(job) || readsTable(job);
+  }
+
+  /** Whether any input is a table. The tasks of the job's other inputs get the same answer. */
+  public static boolean readsTable(JobSpec job) {
+    return job.input() == InputKind.TABLE
+        || "table".equals(job.parameters().get(InputKinds.KIND))
+        || Stream.iterate(0, input -> input + 1)
+            .map(input -> job.parameters().get(MapperInputs.kind(input)))
+            .takeWhile(Objects::nonNull)
+            .anyMatch(InputKind.TABLE.name()::equals);
   }
 }

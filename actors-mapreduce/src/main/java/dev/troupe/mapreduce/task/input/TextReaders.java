@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.packing.BinaryCheck;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.PairPages;
 import java.io.ByteArrayInputStream;

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.output;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.OtherDays;
 import dev.troupe.mapreduce.task.table.TableParameters;
@@ -23,7 +24,7 @@ public final class EmptyParts {
     String rows = job.isMapOnly() ? Counters.MAP_OUTPUT_RECORDS : Counters.REDUCE_OUTPUT_RECORDS;
     return Long.valueOf(0).equals(counters.get(rows))
         && TableParameters.folders(job).isEmpty()
-        && TableParameters.output(job)
+        && OutputKinds.table(job)
             .filter(kind -> kind != OutputKind.PARQUET || Convert.findsTypes(job))
             .isPresent();
   }

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.sort.SortSettings;
 import dev.troupe.mapreduce.task.table.BadValue;
@@ -55,7 +56,7 @@ public final class TableWriter implements PairWriter<Object, Object> {
   }
 
   private RowWriter open(Target target, List<Column> inFile) throws IOException {
-    OutputKind kind = TableParameters.output(job).orElseThrow();
+    OutputKind kind = OutputKinds.table(job).orElseThrow();
     if (kind == OutputKind.PARQUET) {
       OutputFolderColumns ofFolder = new OutputFolderColumns(job, inFile);
       return ofFolder.isEmpty()

@@ -65,7 +65,7 @@ final class HadoopBlocks {
         && packed > 1
         && packed <= LARGEST_PIECE
         && packed <= block + block / 6L + 32
-        && (head.length >= Packing.HEAD || PIECE_AT + packed <= head.length);
+        && (head.length >= PackedFormat.HEAD || PIECE_AT + packed <= head.length);
   }
 
   /**

@@ -3,8 +3,6 @@ package dev.troupe.mapreduce.task.packing;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.task.input.InputParameters;
-import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,11 +39,9 @@ public enum OutputPacking {
 
   /** The parameter for a job that writes a table. Parquet compresses within its file. */
   public static Map<String, String> forTable(OutputKind kind, Parameters parameters) {
-    TableParameters.writesNanos(parameters);
-    TableParameters.writesTimesAsText(parameters);
     String name =
         kind == OutputKind.PARQUET
-            ? InputParameters.choice(parameters, PARAMETER, SNAPPY, "zstd", "gzip", "lz4", "none")
+            ? parameters.choice(PARAMETER, SNAPPY, "zstd", "gzip", "lz4", "none")
             : parameters.get(PARAMETER, "none");
     return Map.of(PARAMETER, name + FOR_TABLE);
   }
@@ -61,8 +57,7 @@ public enum OutputPacking {
 
   /** What the job asks for; throws an {@link IllegalArgumentException} for an unknown name. */
   public static OutputPacking of(JobSpec job) {
-    String name =
-        TableParameters.output(job).orElse(null) == OutputKind.PARQUET ? "none" : nameIn(job);
+    String name = OutputKinds.table(job).orElse(null) == OutputKind.PARQUET ? "none" : nameIn(job);
     return Arrays.stream(values())
         .filter(packing -> packing.name().equalsIgnoreCase(name))
         .findFirst()
@@ -77,7 +72,7 @@ public enum OutputPacking {
   public static String suffix(JobSpec job) {
     try {
       String format =
-          switch (TableParameters.output(job).orElse(OutputKind.TEXT)) {
+          switch (OutputKinds.table(job).orElse(OutputKind.TEXT)) {
             case PARQUET -> ".parquet";
             case CSV -> ".csv";
             case JSON_LINES -> ".jsonl";
@@ -104,7 +99,7 @@ public enum OutputPacking {
     try {
       return this == NONE ? out : Packers.open(this, out);
     } catch (LinkageError e) {
-      throw Packing.noLibrary(name().toLowerCase(Locale.ROOT), e);
+      throw PackedFormat.noLibrary(name().toLowerCase(Locale.ROOT), e);
     }
   }
 }

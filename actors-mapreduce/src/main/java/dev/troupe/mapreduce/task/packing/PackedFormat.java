@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.packing;
 
-import dev.troupe.mapreduce.task.input.BinaryCheck;
+import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.FaultException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -10,12 +11,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The compressed formats, archives and containers that are known by a file's first bytes. Where a
  * format's mark is also the beginning of some text, more than the mark must fit.
  */
-enum PackedFormat {
+@InternalApi
+public enum PackedFormat {
   GZIP("gzip"),
   ZSTD("zstd"),
   BZIP2("bzip2"),
@@ -50,9 +53,12 @@ enum PackedFormat {
   SQLITE("SQLite"),
   OLE("Excel or Word 97");
 
+  /** So many of a file's first bytes tell its format. The mark of tar is the farthest in. */
+  public static final int HEAD = 512;
+
   private static final int TAR_MARK_AT = 257;
 
-  final String title;
+  public final String title;
 
   PackedFormat(String title) {
     this.title = title;
@@ -61,18 +67,18 @@ enum PackedFormat {
   /**
    * The format of a file; empty for a plain one.
    *
-   * @param head the first {@link Packing#HEAD} bytes, or all of a shorter file
+   * @param head the first {@link #HEAD} bytes, or all of a shorter file
    */
-  static Optional<PackedFormat> of(byte[] head) {
+  public static Optional<PackedFormat> of(byte[] head) {
     return Arrays.stream(values()).filter(format -> format.begins(head)).findFirst();
   }
 
-  boolean isReadable() {
+  public boolean isReadable() {
     return compareTo(SKIPPABLE_FRAME) <= 0;
   }
 
   /** Whether it is refused only as text; a mapper of whole files gets its bytes. */
-  boolean isPlainData() {
+  public boolean isPlainData() {
     return compareTo(ARROW) >= 0;
   }
 
@@ -135,11 +141,17 @@ enum PackedFormat {
     Inflater inflater = new Inflater();
     try {
       inflater.setInput(head);
-      return inflater.inflate(new byte[Packing.HEAD]) > 0 || inflater.finished();
+      return inflater.inflate(new byte[HEAD]) > 0 || inflater.finished();
     } catch (DataFormatException e) {
       return false;
     } finally {
       inflater.end();
     }
+  }
+
+  /** Another worker may have the library, or a temporary folder from which zstd's may be run. */
+  public static FaultException noLibrary(String format, LinkageError cause) {
+    String text = "this worker cannot load the library for %s: %s".formatted(format, cause);
+    return new FaultException(Fault.of(Fault.Kind.DISK, text), cause);
   }
 }

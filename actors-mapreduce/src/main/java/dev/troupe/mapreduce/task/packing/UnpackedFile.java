@@ -6,9 +6,14 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The content of a packed file, up to a limit. Each error is a fault that names the file. */
-final class UnpackedFile extends ArrayInput {
+@InternalApi
+public final class UnpackedFile extends ArrayInput {
+
+  /** The most bytes that one file may unpack to. */
+  public static final String MAX_UNPACKED = "input.max-unpacked-bytes";
 
   private final InputStream content;
   private final String path;
@@ -16,7 +21,7 @@ final class UnpackedFile extends ArrayInput {
   private final long limit;
   private long count;
 
-  UnpackedFile(InputStream packed, String path, PackedFormat format, long limit) {
+  public UnpackedFile(InputStream packed, String path, PackedFormat format, long limit) {
     this.content = new Unpacker(packed);
     this.path = path;
     this.format = format;
@@ -33,7 +38,7 @@ final class UnpackedFile extends ArrayInput {
               Locale.ROOT,
               "it unpacks to more than %,d bytes; -D %s=N allows more",
               limit,
-              Packing.MAX_UNPACKED),
+              MAX_UNPACKED),
           null);
     }
     return read;
@@ -57,7 +62,7 @@ final class UnpackedFile extends ArrayInput {
                   : e.getMessage()),
           e);
     } catch (LinkageError e) {
-      throw Packing.noLibrary(format.title, e);
+      throw PackedFormat.noLibrary(format.title, e);
     }
   }
 

@@ -48,8 +48,8 @@ final class Unpacker extends ArrayInput {
     int count;
     while ((count = member.read(bytes, offset, length)) < 0) {
       close();
-      packed.mark(Packing.HEAD);
-      byte[] head = packed.readNBytes(Packing.HEAD);
+      packed.mark(PackedFormat.HEAD);
+      byte[] head = packed.readNBytes(PackedFormat.HEAD);
       packed.reset();
       PackedFormat format = PackedFormat.of(head).filter(PackedFormat::isReadable).orElse(null);
       if (format == null) {

@@ -4,15 +4,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A row with all its columns, for code that declares no record.
  *
  * @param sources for each column, how its values are read
  */
-record AnyRow(List<Column> columns, List<Scalars> sources, Object[] values) {
+@InternalApi
+public record AnyRow(List<Column> columns, List<Scalars> sources, Object[] values) {
 
-  Map<String, Object> toMap() {
+  public Map<String, Object> toMap() {
     Map<String, Object> fields = new LinkedHashMap<>();
     for (int i = 0; i < values.length; i++) {
       fields.put(columns.get(i).name(), "".equals(values[i]) && isOfCsv(i) ? null : values[i]);
@@ -25,7 +27,7 @@ record AnyRow(List<Column> columns, List<Scalars> sources, Object[] values) {
   }
 
   /** A record of the declared types, and of the values' own where the file declares none. */
-  Column type() {
+  public Column type() {
     List<Column> types = new ArrayList<>(columns);
     for (int i = 0; i < values.length; i++) {
       if (columns.get(i).kind() == Column.Kind.UNKNOWN) {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.input.BinaryCheck;
+import dev.troupe.mapreduce.task.packing.BinaryCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

@@ -58,7 +58,7 @@ public record Column(
 
     private static final List<Kind> SCALARS = List.copyOf(EnumSet.range(INT, INSTANT));
 
-    final Class<?> plain;
+    public final Class<?> plain;
 
     Kind(Class<?> plain) {
       this.plain = plain;

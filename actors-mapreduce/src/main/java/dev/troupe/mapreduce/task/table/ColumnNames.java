@@ -50,7 +50,7 @@ public final class ColumnNames {
     return first;
   }
 
-  static BadValue missing(String wanted, List<String> names) {
+  public static BadValue missing(String wanted, List<String> names) {
     return new BadValue(
             "there is no such column among %s; name it with @ColumnName, or make it an Optional if it may be missing"
                 .formatted(BadValue.shortened(names.toString(), 400)))

@@ -12,12 +12,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Converts a file's plain values to the types of given columns. */
-record Conversion(Scalars scalars, Aim aim) {
+@InternalApi
+public record Conversion(Scalars scalars, Aim aim) {
 
   /** The target of a conversion. */
-  enum Aim {
+  public enum Aim {
     /** The user's records, enums and Optionals. */
     RECORDS,
     /** Plain values of a type that the user has named. */
@@ -27,7 +29,7 @@ record Conversion(Scalars scalars, Aim aim) {
   }
 
   /** Throws a {@link BadValue} that names the column. */
-  Object field(Object value, Column column) {
+  public Object field(Object value, Column column) {
     try {
       return convert(value, column);
     } catch (BadValue e) {
@@ -149,7 +151,7 @@ record Conversion(Scalars scalars, Aim aim) {
   }
 
   /** A record's constructor may check its values. */
-  static Object make(RecordAccess access, Object[] components) {
+  public static Object make(RecordAccess access, Object[] components) {
     try {
       return access.make(components);
     } catch (IllegalStateException e) {

@@ -19,6 +19,7 @@ import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.FileColumns.Source;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class Convert implements Chain {
   @Override
   public Steps.Step run(Steps steps) throws InterruptedException {
     OutputKind kind =
-        TableParameters.output(steps.parameters())
+        OutputKinds.table(steps.parameters())
             .orElseThrow(
                 () -> new IllegalArgumentException("a table becomes parquet, csv or json-lines"));
     var unused = new ChosenTypes(steps.parameters());
@@ -65,7 +66,7 @@ public final class Convert implements Chain {
     Map<String, String> finding =
         new HashMap<>(
             Map.of(
-                TableParameters.OUTPUT,
+                OutputKinds.KIND,
                 "text",
                 TableParameters.FOLDERS,
                 "",
@@ -231,7 +232,7 @@ public final class Convert implements Chain {
   static final class ChooseColumns extends MergeColumns {}
 
   /** Emits each row's plain values, in the order and the types of the columns that were found. */
-  static final class Copy implements Job, Mapper<Long, AnyRow, Object[], Nothing> {
+  public static final class Copy implements Job, Mapper<Long, AnyRow, Object[], Nothing> {
     private final Map<String, Integer> places = new HashMap<>();
     private List<Column> columns;
     private List<Conversion.Aim> aims;

@@ -28,7 +28,7 @@ public final class FolderColumns {
   private FolderColumns() {}
 
   /** The values in a file's path, by column; null for a missing one. */
-  static Map<String, String> of(String path) {
+  public static Map<String, String> of(String path) {
     Map<String, String> values = new LinkedHashMap<>();
     for (String folder : path.substring(0, path.lastIndexOf('/') + 1).split("/", -1)) {
       int mark = folder.indexOf('=');

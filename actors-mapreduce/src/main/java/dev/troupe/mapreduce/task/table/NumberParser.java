@@ -1,13 +1,14 @@
 package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.task.input.InputParameters;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Reads numbers from text, and refuses those that countries read differently. */
-final class NumberParser {
-  static final String MARK = "input.decimal";
+@InternalApi
+public final class NumberParser {
+  public static final String MARK = "input.decimal";
 
   private static final String ADVICE =
       "-D input.decimal=comma reads 1.234,5, and -D input.decimal=point reads 1,234.5";
@@ -31,7 +32,7 @@ final class NumberParser {
   NumberParser(Parameters parameters, Rows.Syntax syntax) {
     doubtsPoint = syntax == Rows.Syntax.CSV_WITHOUT_COMMAS;
     csv = syntax.isCsv();
-    boolean comma = InputParameters.choice(parameters, MARK, "point", "comma").equals("comma");
+    boolean comma = parameters.choice(MARK, "point", "comma").equals("comma");
     boolean named = parameters.asMap().containsKey(MARK);
     separator = named ? Pattern.compile("[" + (comma ? '.' : ',') + "\\h'’]") : null;
     grouped =

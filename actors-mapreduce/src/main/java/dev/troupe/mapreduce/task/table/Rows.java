@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.task.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.mapreduce.task.input.RecordReader;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
@@ -12,7 +11,7 @@ import org.apache.pekko.annotation.InternalApi;
  * row.
  */
 @InternalApi
-public interface Rows extends RecordReader<Long, Object[]> {
+public interface Rows extends AutoCloseable {
 
   /** The key of the empty row by which a file without rows shows its columns, if a job asks. */
   long HEADER_ALONE = Long.MIN_VALUE;
@@ -28,10 +27,28 @@ public interface Rows extends RecordReader<Long, Object[]> {
     /** Like CSV, but a missing value has a name of its own, so a string may be empty. */
     FOLDER;
 
-    boolean isCsv() {
+    public boolean isCsv() {
       return this != BINARY && this != JSON;
     }
   }
+
+  /** Goes to the next row; false after the last one. */
+  boolean next();
+
+  Long key();
+
+  Object[] value();
+
+  /** Tells people where the current row is in its file; empty if that is not known. */
+  default String where() {
+    return "";
+  }
+
+  /** How many bytes of the split's file lie behind it. */
+  long bytesRead();
+
+  @Override
+  void close();
 
   /**
    * The columns of the current row, including those that are not read. It is the same list for as

@@ -13,12 +13,14 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Base64;
 import java.util.Locale;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Converts a plain value to another scalar type. Only a fraction that becomes a float or double is
  * rounded.
  */
-final class Scalars {
+@InternalApi
+public final class Scalars {
   /** From here on a double has lost digits of a whole number. */
   private static final double EXACT_DOUBLES = 0x1p53;
 
@@ -26,7 +28,7 @@ final class Scalars {
   final TimeParser times;
   final Rows.Syntax syntax;
 
-  Scalars(Parameters parameters, Rows.Syntax syntax) {
+  public Scalars(Parameters parameters, Rows.Syntax syntax) {
     this.syntax = syntax;
     numbers = new NumberParser(parameters, syntax);
     times = new TimeParser(parameters);

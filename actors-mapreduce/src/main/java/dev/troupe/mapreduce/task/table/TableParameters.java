@@ -2,18 +2,12 @@ package dev.troupe.mapreduce.task.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.task.MapperInputs;
-import dev.troupe.mapreduce.task.input.InputKinds;
-import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.lang.reflect.Type;
 import java.net.URLDecoder;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,8 +17,6 @@ import org.apache.pekko.annotation.InternalApi;
 /** The parameters of a job that reads or writes tables. */
 @InternalApi
 public final class TableParameters {
-  /** Has the kind of output. A job's description says {@code TEXT}, which older nodes can parse. */
-  public static final String OUTPUT = "output.kind";
 
   /** The columns whose values name the output's folders, with commas between them. */
   public static final String FOLDERS = "output.folders-by";
@@ -36,39 +28,6 @@ public final class TableParameters {
 
   private TableParameters() {}
 
-  /** The format of the table that the job writes, if it writes one. */
-  public static Optional<OutputKind> output(Parameters parameters) {
-    return switch (InputParameters.choice(
-        parameters, OUTPUT, "text", "parquet", "csv", "json-lines")) {
-      case "parquet" -> Optional.of(OutputKind.PARQUET);
-      case "csv" -> Optional.of(OutputKind.CSV);
-      case "json-lines" -> Optional.of(OutputKind.JSON_LINES);
-      default -> Optional.empty();
-    };
-  }
-
-  /** Likewise. In a job that an earlier release has described, the parameter is the user's own. */
-  public static Optional<OutputKind> output(JobSpec job) {
-    return OutputPacking.isForTable(job)
-        ? output(new Parameters(job.parameters()))
-        : Optional.empty();
-  }
-
-  /** Whether the job reads or writes a table. */
-  public static boolean areUsed(JobSpec job) {
-    return OutputPacking.isForTable(job) || readsTable(job);
-  }
-
-  /** Whether any input is a table. The tasks of the job's other inputs get the same answer. */
-  public static boolean readsTable(JobSpec job) {
-    return job.input() == InputKind.TABLE
-        || "table".equals(job.parameters().get(InputKinds.KIND))
-        || Stream.iterate(0, input -> input + 1)
-            .map(input -> job.parameters().get(MapperInputs.kind(input)))
-            .takeWhile(Objects::nonNull)
-            .anyMatch(InputKind.TABLE.name()::equals);
-  }
-
   public static List<String> folders(JobSpec job) {
     return OutputPacking.isForTable(job)
         ? names(job.parameters().getOrDefault(FOLDERS, ""))
@@ -77,13 +36,12 @@ public final class TableParameters {
 
   /** Whether Parquet gets times in nanoseconds, which Spark does not read, or in microseconds. */
   public static boolean writesNanos(Parameters parameters) {
-    return InputParameters.choice(parameters, "output.timestamps", "micros", "nanos")
-        .equals("nanos");
+    return parameters.choice("output.timestamps", "micros", "nanos").equals("nanos");
   }
 
   /** Whether Parquet gets times of day as strings, or in its own type, which Spark refuses. */
   public static boolean writesTimesAsText(Parameters parameters) {
-    return InputParameters.choice(parameters, "output.times", "text", "native").equals("text");
+    return parameters.choice("output.times", "text", "native").equals("text");
   }
 
   /** The components of the mapper's record; empty if it takes whole rows. */
@@ -121,6 +79,12 @@ public final class TableParameters {
   /** Throws an {@link IllegalArgumentException} for a wrong format of numbers or times. */
   public static void checkInput(Parameters parameters) {
     var unused = new Scalars(parameters, Rows.Syntax.CSV);
+  }
+
+  /** Throws an {@link IllegalArgumentException} for a wrong choice of how times are written. */
+  public static void checkOutput(Parameters parameters) {
+    writesNanos(parameters);
+    writesTimesAsText(parameters);
   }
 
   /** The names in a list with commas. */

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Finds a type that holds all values of a column. In any doubt that is a string. */
-final class TypeInference {
+@InternalApi
+public final class TypeInference {
   static final Column NO_COLUMNS = Column.of("row", Kind.RECORD);
 
   private static final int DIGITS_OF_LONG = 19;
@@ -95,7 +97,7 @@ final class TypeInference {
         : Column.of(name, Kind.DOUBLE);
   }
 
-  static Column merge(Column one, Column other) {
+  public static Column merge(Column one, Column other) {
     if (other.kind() == Kind.UNKNOWN || one.equals(other)) {
       return one;
     } else if (one.kind() == Kind.UNKNOWN) {

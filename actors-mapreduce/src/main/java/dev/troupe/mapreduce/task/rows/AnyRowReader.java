@@ -1,8 +1,14 @@
-package dev.troupe.mapreduce.task.table;
+package dev.troupe.mapreduce.task.rows;
 
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.table.AnyRow;
+import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.PlainText;
+import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.Scalars;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,16 @@
-package dev.troupe.mapreduce.task.table;
+package dev.troupe.mapreduce.task.rows;
 
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
+import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.FolderColumns;
+import dev.troupe.mapreduce.task.table.NumberParser;
+import dev.troupe.mapreduce.task.table.RecordColumns;
+import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.Scalars;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +38,7 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   }
 
   /**
-   * For a mapper that takes a record, an {@link AnyRow}, a {@code JsonValue}, or a string of JSON.
+   * For a mapper that takes a record, an {@code AnyRow}, a {@code JsonValue}, or a string of JSON.
    */
   public static RowReader of(
       Type type, Rows rows, String path, Parameters parameters, BadInput bad) {

@@ -1,24 +1,21 @@
-package dev.troupe.mapreduce.task.input;
+package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.table.BinaryFormat;
-import dev.troupe.mapreduce.task.table.Column;
-import dev.troupe.mapreduce.task.table.RandomInput;
-import dev.troupe.mapreduce.task.table.Rows;
-import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The rows of a Parquet or Avro file. Whatever its format throws becomes a fault that names the
  * file.
  */
-final class BinaryRows implements Rows {
+@InternalApi
+public final class BinaryRows implements Rows {
   private final BinaryFormat format;
   private final String path;
   private final Rows rows;
@@ -29,7 +26,8 @@ final class BinaryRows implements Rows {
 
   private int asked;
 
-  BinaryRows(JobSpec job, BinaryFormat format, RandomInput file, Split split, Closeable source) {
+  public BinaryRows(
+      JobSpec job, BinaryFormat format, RandomInput file, Split split, Closeable source) {
     this.format = format;
     this.source = source;
     path = split.path();

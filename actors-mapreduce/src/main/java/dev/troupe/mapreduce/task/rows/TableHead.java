@@ -1,4 +1,4 @@
-package dev.troupe.mapreduce.task.table;
+package dev.troupe.mapreduce.task.rows;
 
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -6,6 +6,12 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.table.AnyRow;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.Convert;
+import dev.troupe.mapreduce.task.table.RandomInput;
+import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.TypeInference;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,7 @@
-package dev.troupe.mapreduce.task.input;
+package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
-import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.table.BinaryFormat;
-import dev.troupe.mapreduce.task.table.RandomInput;
-import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -35,16 +31,10 @@ public final class RangeCut implements RandomInput {
   private final Predicate<String> columns;
   private final Map<Long, byte[]> seen = new HashMap<>();
 
-  private RangeCut(BinaryFormat format, Split split, Predicate<String> columns) {
+  public RangeCut(BinaryFormat format, Split split, Predicate<String> columns) {
     this.format = format;
     this.split = split;
     this.columns = columns;
-  }
-
-  /** Empty if the job reads this file as a stream. */
-  public static Optional<RangeCut> of(JobSpec job, Split split, byte[] head) {
-    return TableInput.binaryFormat(job, head)
-        .map(name -> new RangeCut(BinaryFormat.named(name), split, TableParameters.wanted(job)));
   }
 
   /** Throws an {@link InvalidJobException} that names a bad file. */

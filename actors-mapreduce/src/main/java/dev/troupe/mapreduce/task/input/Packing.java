@@ -1,15 +1,14 @@
-package dev.troupe.mapreduce.task.packing;
+package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
-import dev.troupe.mapreduce.task.input.FirstBytes;
-import dev.troupe.mapreduce.task.input.InputKinds;
-import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
+import dev.troupe.mapreduce.task.packing.PackedFormat;
+import dev.troupe.mapreduce.task.packing.UnpackedFile;
 import dev.troupe.mapreduce.task.type.PairPages;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -23,14 +22,8 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class Packing {
 
-  /** So many of a file's first bytes tell its format. The mark of tar is the farthest in. */
-  public static final int HEAD = 512;
-
   /** Whether packed files are unpacked, or read as they are. */
   static final String UNPACK = "input.unpack";
-
-  /** The most bytes that one file may unpack to. */
-  static final String MAX_UNPACKED = "input.max-unpacked-bytes";
 
   /** Text rarely shrinks to less than a hundredth, but a short file may. */
   private static final long DEFAULT_GROWTH = 1_000;
@@ -129,7 +122,7 @@ public final class Packing {
     try {
       return new UnpackedFile(packed, file.path(), format, limit(job, file.fileLength()));
     } catch (LinkageError e) {
-      throw noLibrary(format.title, e);
+      throw PackedFormat.noLibrary(format.title, e);
     }
   }
 
@@ -145,16 +138,11 @@ public final class Packing {
 
   private static long limit(JobSpec job, long packedBytes) {
     long usual = Math.max(LEAST_DEFAULT_LIMIT, DEFAULT_GROWTH * packedBytes);
-    long limit = new Parameters(job.parameters()).get(MAX_UNPACKED, usual);
+    long limit = new Parameters(job.parameters()).get(UnpackedFile.MAX_UNPACKED, usual);
     if (limit < 1) {
-      throw new IllegalArgumentException(MAX_UNPACKED + " must be at least 1, not " + limit);
+      throw new IllegalArgumentException(
+          UnpackedFile.MAX_UNPACKED + " must be at least 1, not " + limit);
     }
     return limit;
-  }
-
-  /** Another worker may have the library, or a temporary folder from which zstd's may be run. */
-  static FaultException noLibrary(String format, LinkageError cause) {
-    String text = "this worker cannot load the library for %s: %s".formatted(format, cause);
-    return new FaultException(Fault.of(Fault.Kind.DISK, text), cause);
   }
 }

@@ -1,7 +1,12 @@
-package dev.troupe.mapreduce.task.table;
+package dev.troupe.mapreduce.task.rows;
 
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.Conversion;
+import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.Scalars;
 import dev.troupe.mapreduce.task.type.RecordAccess;
 import java.util.HashSet;
 import java.util.List;

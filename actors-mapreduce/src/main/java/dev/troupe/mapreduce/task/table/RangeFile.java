@@ -1,7 +1,6 @@
-package dev.troupe.mapreduce.task.input;
+package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.task.FaultException;
-import dev.troupe.mapreduce.task.table.RandomInput;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,6 +1,5 @@
-package dev.troupe.mapreduce.task.input;
+package dev.troupe.mapreduce.task.packing;
 
-import dev.troupe.mapreduce.task.packing.Packing;
 import java.nio.charset.Charset;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -14,7 +13,7 @@ public final class BinaryCheck {
 
   /** Whether a file that begins so is no text in this character set. */
   public static boolean isBinary(byte[] head, Charset charset) {
-    String text = new String(head, 0, Math.min(head.length, Packing.HEAD), charset);
+    String text = new String(head, 0, Math.min(head.length, PackedFormat.HEAD), charset);
     int controls = 0;
     for (int i = 0; i < text.length(); i++) {
       controls += isUnusual(text.charAt(i)) ? 1 : 0;
@@ -27,7 +26,7 @@ public final class BinaryCheck {
     return (c >= 0x04 && c <= 0x06) || (c >= 0x0e && c <= 0x19);
   }
 
-  static boolean hasZero(byte[] bytes, int from, int length) {
+  public static boolean hasZero(byte[] bytes, int from, int length) {
     for (int i = from; i < from + length; i++) {
       if (bytes[i] == 0) {
         return true;

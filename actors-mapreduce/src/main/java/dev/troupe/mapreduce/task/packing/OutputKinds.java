@@ -1,0 +1,33 @@
+package dev.troupe.mapreduce.task.packing;
+
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.api.Parameters;
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Tells the format of the table that a job writes, which also decides how its files are packed. */
+@InternalApi
+public final class OutputKinds {
+  /** Has the kind of output. A job's description says {@code TEXT}, which older nodes can parse. */
+  public static final String KIND = "output.kind";
+
+  private OutputKinds() {}
+
+  /** The format of the table that the job writes, if it writes one. */
+  public static Optional<OutputKind> table(Parameters parameters) {
+    return switch (parameters.choice(KIND, "text", "parquet", "csv", "json-lines")) {
+      case "parquet" -> Optional.of(OutputKind.PARQUET);
+      case "csv" -> Optional.of(OutputKind.CSV);
+      case "json-lines" -> Optional.of(OutputKind.JSON_LINES);
+      default -> Optional.empty();
+    };
+  }
+
+  /** Likewise. In a job that an earlier release has described, the parameter is the user's own. */
+  public static Optional<OutputKind> table(JobSpec job) {
+    return OutputPacking.isForTable(job)
+        ? table(new Parameters(job.parameters()))
+        : Optional.empty();
+  }
+}
