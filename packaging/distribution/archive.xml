@@ -110,8 +110,8 @@
         <include>actors-gfs/src/main/java/dev/troupe/gfs/GfsMessage.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/Master.java</include>
         <include>actors-mapreduce/sim/src/test/java/dev/troupe/mapreduce/StateDiagramTest.java</include>
-        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/Coordinator.java</include>
-        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/JobState.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/Coordinator.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/JobState.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/task/packing/PackedFormat.java</include>
         <include>actors-mapreduce/src/test/java/dev/troupe/mapreduce/example/Readings.java</include>
         <include>actors-raft-journal/sim/src/test/resources/mutants.txt</include>

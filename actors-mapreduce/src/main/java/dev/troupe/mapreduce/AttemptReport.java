@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import java.util.List;
 import java.util.SortedMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How one attempt stands at its worker.
@@ -36,6 +37,9 @@ public record AttemptReport(
     boolean fetches,
     long known)
     implements KryoMessage {
+
+  /** A worker's report must fit into one message. */
+  @InternalApi public static final int MOST_MISSING = 256;
 
   /** Of an attempt that does not fetch from nodes. */
   public AttemptReport(

@@ -11,6 +11,9 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.scratch.DeletionCheck;
+import dev.troupe.mapreduce.storage.GfsSplits;
+import dev.troupe.mapreduce.storage.LocalDisk;
+import dev.troupe.mapreduce.storage.ShortCircuit;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -86,7 +89,8 @@ public final class GfsJobFiles implements JobFiles {
     this.system = system;
   }
 
-  ShortCircuit shortCircuit(LocalDisk disk) {
+  @InternalApi
+  public ShortCircuit shortCircuit(LocalDisk disk) {
     return new ShortCircuit(this, gfs, system, disk);
   }
 
@@ -302,7 +306,8 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   /** What the cut takes from this offset on. */
-  Source<ByteString, NotUsed> taken(Split split, SplitCut cut, long from) {
+  @InternalApi
+  public Source<ByteString, NotUsed> taken(Split split, SplitCut cut, long from) {
     long beyond = Math.min(split.fileLength(), split.end() + BEYOND);
     return splits
         .read(split, from, beyond - from)
@@ -374,7 +379,8 @@ public final class GfsJobFiles implements JobFiles {
   /**
    * Not with {@code FileIO.toPath}, which drops the rest of a piece that a full disk cuts short.
    */
-  CompletionStage<Done> toFile(Source<ByteString, NotUsed> bytes, Path to) {
+  @InternalApi
+  public CompletionStage<Done> toFile(Source<ByteString, NotUsed> bytes, Path to) {
     return said(
         bytes
             .watchTermination(Keep.right())
@@ -453,7 +459,8 @@ public final class GfsJobFiles implements JobFiles {
 
   // ---- failures
 
-  static boolean isMissing(Throwable failure) {
+  @InternalApi
+  public static boolean isMissing(Throwable failure) {
     return cause(failure) instanceof GfsException refused && refused.why() == Refusal.NOT_FOUND;
   }
 

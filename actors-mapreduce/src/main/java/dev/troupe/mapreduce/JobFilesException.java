@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import java.util.concurrent.CompletionException;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Something was not done with a file; the message names it, and why. */
 public final class JobFilesException extends RuntimeException {
@@ -18,13 +19,15 @@ public final class JobFilesException extends RuntimeException {
   }
 
   /** What to tell people after a stage has failed. */
-  static String text(Throwable failure) {
+  @InternalApi
+  public static String text(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause.getMessage() == null ? cause.toString() : cause.getMessage();
   }
 
   /** Whether it is of no use to try again, after a stage has failed with this. */
-  static boolean isLasting(Throwable failure) {
+  @InternalApi
+  public static boolean isLasting(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof JobFilesException refused && refused.lasting;
   }

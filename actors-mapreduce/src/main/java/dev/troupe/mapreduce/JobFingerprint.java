@@ -8,19 +8,21 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A hash of a job as it was submitted, which tells a repeat from another job under the same id. It
  * is journaled, so every release must compute the same one.
  */
-final class JobFingerprint {
+@InternalApi
+public final class JobFingerprint {
 
   /** Of a job that an older release has accepted. */
   static final long UNKNOWN = 0;
 
   private JobFingerprint() {}
 
-  static long of(JobSpec job) {
+  public static long of(JobSpec job) {
     Stream<?> fields =
         Stream.of(
             job.name(),

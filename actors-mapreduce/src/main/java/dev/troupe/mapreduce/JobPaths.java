@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.util.Locale;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Where a job has what it needs in the file system while it runs. */
 public final class JobPaths {
@@ -12,7 +13,15 @@ public final class JobPaths {
   /** Has a folder for each job that runs, of its id, and one for each chain. */
   public static final String ROOT = "/.mapreduce";
 
+  private static final String ID = "[A-Za-z0-9_.-]{1,80}";
+
   private JobPaths() {}
+
+  /** A job's id is the name of folders. */
+  @InternalApi
+  public static boolean isId(String job) {
+    return job.matches(ID) && !job.startsWith(".");
+  }
 
   /** Gone when the job has ended. */
   public static String folder(String job) {
@@ -25,12 +34,14 @@ public final class JobPaths {
   }
 
   /** What an attempt has written of the output, and no coordinator has settled. */
-  static String draft(AttemptId attempt) {
+  @InternalApi
+  public static String draft(AttemptId attempt) {
     return folder(attempt.job()) + "/drafts/" + attempt.task() + "-" + attempt.attempt();
   }
 
   /** Becomes the job's output folder, at once and whole, when its last part is there. */
-  static String output(String job) {
+  @InternalApi
+  public static String output(String job) {
     return folder(job) + "/output";
   }
 
@@ -39,7 +50,8 @@ public final class JobPaths {
   }
 
   /** Where a part belongs, with the suffix of the job's compression. */
-  static String part(String job, JobSpec spec, TaskId task) {
+  @InternalApi
+  public static String part(String job, JobSpec spec, TaskId task) {
     return part(job, task) + OutputPacking.suffix(spec);
   }
 

@@ -1,8 +1,5 @@
 package dev.troupe.mapreduce;
 
-import dev.troupe.mapreduce.Admission.Accept;
-import dev.troupe.mapreduce.Admission.Decision;
-import dev.troupe.mapreduce.Admission.Refuse;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
 import dev.troupe.mapreduce.MapReduceEvent.JobKilled;
@@ -21,7 +18,17 @@ import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.coordinator.Coordinator;
 import dev.troupe.mapreduce.leftover.FolderSweep;
+import dev.troupe.mapreduce.registry.Admission;
+import dev.troupe.mapreduce.registry.Admission.Accept;
+import dev.troupe.mapreduce.registry.Admission.Decision;
+import dev.troupe.mapreduce.registry.Admission.Refuse;
+import dev.troupe.mapreduce.registry.Askers;
+import dev.troupe.mapreduce.registry.Coordinators;
+import dev.troupe.mapreduce.registry.JobPlan;
+import dev.troupe.mapreduce.registry.JobStatuses;
+import dev.troupe.mapreduce.registry.KnownWorkers;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Network;
@@ -37,6 +44,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -66,9 +74,11 @@ public final class JobRegistry
 
   private record Standing(JobStatus status) implements Command, StashGuard.Droppable {}
 
-  record Declined(Offer offer) implements Command, StashGuard.Droppable {}
+  @InternalApi
+  public record Declined(Offer offer) implements Command, StashGuard.Droppable {}
 
-  record CoordinatorStopped(int number, ActorRef<Coordinator.Command> coordinator)
+  @InternalApi
+  public record CoordinatorStopped(int number, ActorRef<Coordinator.Command> coordinator)
       implements Command {}
 
   private enum Recovered implements Command {
@@ -96,7 +106,7 @@ public final class JobRegistry
   /** When each folder has last changed; null if the file system has not told. */
   private record Swept(SortedMap<String, Long> changes) implements Command {}
 
-  static final String KILLED = "killed";
+  @InternalApi public static final String KILLED = "killed";
 
   private static final int SNAPSHOT_EVERY = 100;
 
@@ -292,7 +302,7 @@ public final class JobRegistry
     Decision decision = admission.decide(state, submit, planned.plan(), planned.failure());
     if (decision instanceof Refuse refusal) {
       refuse(submit, refusal.again(), refusal.why());
-      if (!refusal.again() && JobPlan.isId(submit.job())) {
+      if (!refusal.again() && JobPaths.isId(submit.job())) {
         files.delete(JobPaths.folder(submit.job())); // its jar
       }
       return Effect().none();

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import dev.troupe.kryo.KryoMessage;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How a job stands.
@@ -36,7 +37,8 @@ public record JobStatus(
     implements KryoMessage {
 
   /** The same for a list of many: without counters, and the first line of the error. */
-  JobStatus inShort() {
+  @InternalApi
+  public JobStatus inShort() {
     return new JobStatus(
         job,
         name,

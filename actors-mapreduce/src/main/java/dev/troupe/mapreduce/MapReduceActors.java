@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.task.AttemptId;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Under which names the participants are registered at the network of their nodes. */
 public final class MapReduceActors {
@@ -15,10 +16,11 @@ public final class MapReduceActors {
   public static final String OUTPUTS = "mapreduce-outputs";
 
   /** Gives what the tasks of its node have printed. */
-  static final String LOGS = "mapreduce-logs";
+  @InternalApi public static final String LOGS = "mapreduce-logs";
 
   /** One run of a reduce task, while it fetches its input. */
-  static String attempt(AttemptId id) {
+  @InternalApi
+  public static String attempt(AttemptId id) {
     return "mapreduce-" + id;
   }
 

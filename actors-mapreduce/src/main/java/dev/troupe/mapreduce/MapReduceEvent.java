@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.util.List;
 import java.util.SortedMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What survives a crash of the node that coordinates. */
 public sealed interface MapReduceEvent extends KryoMessage {
@@ -49,7 +50,8 @@ public sealed interface MapReduceEvent extends KryoMessage {
       this(job, spec, splits, millis, 0, null);
     }
 
-    JobAccepted withFingerprint(long known) {
+    @InternalApi
+    public JobAccepted withFingerprint(long known) {
       return new JobAccepted(job, spec, splits, millis, format, packed, known);
     }
   }

@@ -5,6 +5,8 @@ import dev.troupe.kryo.KryoTable;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.registry.AttemptChange;
+import dev.troupe.mapreduce.registry.HistoryState;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.Split;

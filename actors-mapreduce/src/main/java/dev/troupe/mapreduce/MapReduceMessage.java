@@ -171,16 +171,19 @@ public sealed interface MapReduceMessage extends KryoMessage {
       this(worker, life, number, rack, slots, attempts, 0, List.of(), 0, List.of());
     }
 
-    List<AttemptReport> attemptsOf(boolean currentFormat) {
+    @InternalApi
+    public List<AttemptReport> attemptsOf(boolean currentFormat) {
       return currentFormat ? current : attempts;
     }
 
     /** Why its disk has no room for the job; empty if it may have. */
-    String noRoomFor(String job) {
+    @InternalApi
+    public String noRoomFor(String job) {
       return evicted.getOrDefault(job, full);
     }
 
-    int freeSlots() {
+    @InternalApi
+    public int freeSlots() {
       long running = attempts.stream().filter(all -> all.state() == AttemptState.RUNNING).count();
       return slots - Math.max(busy, (int) running);
     }
@@ -208,6 +211,13 @@ public sealed interface MapReduceMessage extends KryoMessage {
   sealed interface Order extends ToWorker {
     /** Which attempt it is about. */
     AttemptId attempt();
+
+    /** Whether this {@link RunMap} or {@link RunReduce} is of a job in the current format. */
+    @InternalApi
+    default boolean isCurrent() {
+      int format = this instanceof RunMap map ? map.format() : ((RunReduce) this).format();
+      return format == JobFormat.CURRENT;
+    }
   }
 
   /**
@@ -309,7 +319,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
    */
   @InternalApi
   record OutputCursor(long life, int index, long offset) implements KryoMessage {
-    static final OutputCursor FIRST = new OutputCursor(0, 0, 0);
+    @InternalApi public static final OutputCursor FIRST = new OutputCursor(0, 0, 0);
   }
 
   /**

@@ -10,6 +10,7 @@ import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
@@ -24,7 +25,8 @@ import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /** An actor that keeps its events in the masters' journal, and restarts when a write fails. */
-abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
+@InternalApi
+public abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
 
   private static final BackoffSupervisorStrategy AFTER_FAILED_WRITE =
       StashGuard.restart(Duration.ofMillis(200), Duration.ofSeconds(10));
@@ -32,22 +34,22 @@ abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
   /** Thousands of workers go on reporting while a write waits for a new leader of the journal. */
   private static final int STASH_FACTOR = 25;
 
-  final ActorContext<C> context;
+  protected final ActorContext<C> context;
   private final StashGuard<C> stash;
 
-  MastersBehavior(ActorContext<C> context, Class<C> commands, String persistenceId) {
+  protected MastersBehavior(ActorContext<C> context, Class<C> commands, String persistenceId) {
     super(PersistenceId.ofUniqueId(persistenceId), AFTER_FAILED_WRITE);
     this.context = context;
     this.stash = new StashGuard<>(context, commands, STASH_FACTOR);
   }
 
   /** The behavior to spawn. */
-  final Behavior<C> guarded() {
+  protected final Behavior<C> guarded() {
     return stash.around(this);
   }
 
   /** Wraps the command handler, so that the guard learns which commands wait no more. */
-  final CommandHandler<C, E, S> releasing(CommandHandler<C, E, S> handlers) {
+  protected final CommandHandler<C, E, S> releasing(CommandHandler<C, E, S> handlers) {
     return (state, command) -> {
       stash.release(command);
       return handlers.apply(state, command);
@@ -55,7 +57,7 @@ abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
   }
 
   /** Stashes a command until {@code thenUnstashAll}, within the same bound. */
-  final Effect<E, S> postpone(C command) {
+  protected final Effect<E, S> postpone(C command) {
     stash.hold(command);
     return Effect().stash();
   }
@@ -76,12 +78,12 @@ abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
   }
 
   /** Only the latest snapshot stays, and the events behind it. */
-  static RetentionCriteria snapshotEvery(int events) {
+  protected static RetentionCriteria snapshotEvery(int events) {
     return RetentionCriteria.snapshotEvery(events, 1).withDeleteEventsOnSnapshot();
   }
 
   /** Begins a subclass's signal handler, which must delete old snapshots too. */
-  final SignalHandlerBuilder<S> signals() {
+  protected final SignalHandlerBuilder<S> signals() {
     return newSignalHandlerBuilder()
         .onSignal(DeleteSnapshotsCompleted.class, (state, done) -> deleteOlder(done.target()));
   }
@@ -103,7 +105,8 @@ abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
   }
 
   /** For a state that is stored as a message of its own. */
-  static <S> SnapshotAdapter<S> snapshots(Function<S, Object> save, Function<Object, S> restore) {
+  protected static <S> SnapshotAdapter<S> snapshots(
+      Function<S, Object> save, Function<Object, S> restore) {
     return new SnapshotAdapter<>() {
       @Override
       public Object toJournal(S state) {

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A job that has not ended.
@@ -14,7 +15,8 @@ public record RegisteredJob(MapReduceEvent.JobAccepted accepted, int coordinator
 
   static final int WAITS = -1;
 
-  boolean waits() {
+  @InternalApi
+  public boolean waits() {
     return coordinator == WAITS;
   }
 }

@@ -6,6 +6,8 @@ import dev.troupe.mapreduce.MapReduceEvent.JobKilled;
 import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
 import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.registry.AcceptedJobs;
+import dev.troupe.mapreduce.registry.JobStatuses;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,9 +16,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** All jobs that run or wait, in the order in which they came, and the last that have ended. */
-final class RegistryState {
+@InternalApi
+public final class RegistryState {
 
   /** Of all running jobs together: their coordinators keep some 300 bytes for each. */
   private static final int MOST_MAP_TASKS_AT_ONCE = 300_000;
@@ -29,7 +33,7 @@ final class RegistryState {
   /**
    * @param history how many jobs are remembered that have ended
    */
-  RegistryState(int history) {
+  public RegistryState(int history) {
     this.history = history;
   }
 
@@ -50,7 +54,7 @@ final class RegistryState {
    * The state after an event. The empty one stays empty: a restart after a failed write begins with
    * it again.
    */
-  RegistryState apply(OfRegistry event) {
+  public RegistryState apply(OfRegistry event) {
     return jobs.isEmpty() && ended.isEmpty()
         ? new RegistryState(history).change(event)
         : change(event);
@@ -82,12 +86,12 @@ final class RegistryState {
   }
 
   /** Those that have not ended, by id. */
-  Map<String, RegisteredJob> jobs() {
+  public Map<String, RegisteredJob> jobs() {
     return jobs;
   }
 
   /** Those that have ended, the last one last. */
-  ArrayDeque<JobStatus> ended() {
+  public ArrayDeque<JobStatus> ended() {
     return ended;
   }
 
@@ -126,12 +130,12 @@ final class RegistryState {
             .anyMatch(job -> job.accepted().spec().outputFolder().startsWith(below));
   }
 
-  int waiting() {
+  public int waiting() {
     return (int) jobs.values().stream().filter(RegisteredJob::waits).count();
   }
 
   /** The lowest number of a coordinator that no job has, if there is memory for this job too. */
-  OptionalInt freeCoordinator(int most, JobAccepted next) {
+  public OptionalInt freeCoordinator(int most, JobAccepted next) {
     int running =
         jobs.values().stream()
             .filter(job -> !job.waits())

@@ -172,7 +172,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     }
     if (!(answer instanceof Refused refused)) {
       onGranted(asked, answer);
-    } else if (refused.text().equals(Admission.PLANNING)) {
+    } else if (refused.text().equals(JobRefusedException.PLANNING)) {
       asked.backoff.reset();
       asked.sinceNanos = clock.monotonicNanos();
     } else {

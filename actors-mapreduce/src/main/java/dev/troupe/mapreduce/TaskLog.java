@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.task.AttemptId;
 import java.util.Comparator;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The log of one attempt: what its JVM and its programs have printed.
@@ -12,7 +13,8 @@ import java.util.Comparator;
  */
 public record TaskLog(String node, AttemptId attempt, long bytes) implements KryoMessage {
 
-  static final Comparator<TaskLog> ORDER =
+  @InternalApi
+  public static final Comparator<TaskLog> ORDER =
       Comparator.comparing((TaskLog log) -> log.attempt().task())
           .thenComparingInt(log -> log.attempt().attempt())
           .thenComparing(TaskLog::node);

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.MapReduceEvent.AttemptFailed;
 import dev.troupe.mapreduce.task.TaskId;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What has gone wrong with a task so far.
@@ -17,14 +18,16 @@ import java.util.stream.Stream;
 public record TaskTrouble(TaskId task, List<Integer> failed, long lastRecord, List<Long> deadly)
     implements KryoMessage {
 
-  /** Each takes two attempts, of {@link Scheduler#NUMBERS_OF_A_LIFE}. */
-  static final int MOST_DEADLY = 4_000;
+  /** Each takes two attempts, of .NUMBERS_OF_A_LIFE. */
+  @InternalApi public static final int MOST_DEADLY = 4_000;
 
-  static TaskTrouble none(TaskId task) {
+  @InternalApi
+  public static TaskTrouble none(TaskId task) {
     return new TaskTrouble(task, List.of(), -1, List.of());
   }
 
-  TaskTrouble and(AttemptFailed failure) {
+  @InternalApi
+  public TaskTrouble and(AttemptFailed failure) {
     long record = failure.fault().record();
     boolean again = record >= 0 && record == lastRecord && deadly.size() < MOST_DEADLY;
     return new TaskTrouble(
@@ -39,12 +42,14 @@ public record TaskTrouble(TaskId task, List<Integer> failed, long lastRecord, Li
   }
 
   /** How many failures are not mended by leaving out the deadly records. */
-  int count(boolean skipBadRecords) {
+  @InternalApi
+  public int count(boolean skipBadRecords) {
     return skipBadRecords ? failed.size() - 2 * deadly.size() : failed.size();
   }
 
   /** Records that the next attempt leaves out. */
-  List<Long> skip(boolean skipBadRecords) {
+  @InternalApi
+  public List<Long> skip(boolean skipBadRecords) {
     return skipBadRecords ? deadly.stream().sorted().toList() : List.of();
   }
 }

@@ -25,19 +25,19 @@ public record TimedAttempt(
     long endedMillis)
     implements KryoMessage {
 
-  boolean runs() {
+  public boolean runs() {
     return outcome == AttemptOutcome.RUNNING;
   }
 
   /** Whether it tells of a fault or of a slow worker, which is what people look for. */
-  boolean isUnusual() {
+  public boolean isUnusual() {
     return rerun
         || backup
         || !(runs() || outcome == AttemptOutcome.DONE || outcome == AttemptOutcome.STOPPED);
   }
 
   /** The clock of a coordinator that has taken over may be behind that of the one before. */
-  TimedAttempt with(AttemptOutcome next, String reason, long millis) {
+  public TimedAttempt with(AttemptOutcome next, String reason, long millis) {
     long ended = next == AttemptOutcome.RUNNING ? 0 : Math.max(beganMillis, millis);
     return new TimedAttempt(task, attempt, node, rerun, backup, next, reason, beganMillis, ended);
   }

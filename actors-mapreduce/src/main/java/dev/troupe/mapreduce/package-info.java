@@ -2,11 +2,10 @@
  * MapReduce (Dean, Ghemawat: "MapReduce: Simplified Data Processing on Large Clusters", OSDI 2004),
  * played by typed actors. Section numbers in comments are the paper's.
  *
- * <p>Reading order: {@link dev.troupe.mapreduce.MapReduceMessage} is what the participants say to
- * each other, {@code MapReduceRules} what a coordinator decides, {@link
- * dev.troupe.mapreduce.MapReduceEvent} what survives its crash, {@code JobState} the phases of a
- * job. Then the actors: {@link dev.troupe.mapreduce.JobRegistry}, {@code Coordinator}, {@link
- * dev.troupe.mapreduce.Worker}, {@code TaskAttempt}, {@code OutputFetcher}.
+ * <p>Applications begin at {@link dev.troupe.mapreduce.MapReduceClient} and the package {@code
+ * api}. {@link dev.troupe.mapreduce.MapReduceMessage} is what the participants say to each other,
+ * and {@link dev.troupe.mapreduce.MapReduceEvent} what survives a crash. Each role has a package:
+ * {@code registry}, {@code coordinator} and {@code worker}. The package {@code task} runs one task.
  *
  * <p>Where it differs from the paper:
  *

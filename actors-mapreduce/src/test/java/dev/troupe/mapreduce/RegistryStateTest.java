@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.registry.JobStatuses;
 import dev.troupe.net.NetKryo;
 import java.time.Duration;
 import java.util.List;

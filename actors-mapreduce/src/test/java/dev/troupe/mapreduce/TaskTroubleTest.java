@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.mapreduce.MapReduceEvent.AttemptFailed;
+import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.TaskId;
 import java.util.stream.LongStream;
@@ -46,6 +47,6 @@ class TaskTroubleTest {
     long[] eachTwice =
         LongStream.range(0, 2L * TaskTrouble.MOST_DEADLY + 4).map(n -> n / 2).toArray();
     assertThat(after(eachTwice).count(true)).isEqualTo(4);
-    assertThat(eachTwice).hasSizeLessThan(Scheduler.NUMBERS_OF_A_LIFE);
+    assertThat(eachTwice).hasSizeLessThan(AttemptId.NUMBERS_OF_A_LIFE);
   }
 }

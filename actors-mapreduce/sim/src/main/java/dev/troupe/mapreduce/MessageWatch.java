@@ -75,7 +75,7 @@ final class MessageWatch {
         (message instanceof WorkerReport report
                 && report.current().stream().anyMatch(attempt -> attempt.lengths().length > 0))
             || (message instanceof RunReduce order
-                && TaskAttempt.isCurrent(order)
+                && order.isCurrent()
                 && !order.outputs().isEmpty());
     if (lengths) {
       sim.found(Rule.NO_LENGTHS, message.toString());
@@ -95,7 +95,7 @@ final class MessageWatch {
   private void sent(String to, KryoMessage message) {
     if (message instanceof RunMap || message instanceof RunReduce) {
       begins(((Order) message).attempt());
-      oldFormat += TaskAttempt.isCurrent((Order) message) ? 0 : 1;
+      oldFormat += ((Order) message).isCurrent() ? 0 : 1;
     } else if (message instanceof Settle settle && settle.committed()) {
       committed.add(task(settle.attempt()));
     } else if (message instanceof WorkerReport report) {
@@ -131,7 +131,7 @@ final class MessageWatch {
       backups++;
     }
     before.add(attempt);
-    int life = attempt.attempt() / Scheduler.NUMBERS_OF_A_LIFE;
+    int life = attempt.attempt() / AttemptId.NUMBERS_OF_A_LIFE;
     int last = lives.getOrDefault(attempt.job(), 0);
     recovered += life > last ? 1 : 0;
     lives.put(attempt.job(), Math.max(life, last));

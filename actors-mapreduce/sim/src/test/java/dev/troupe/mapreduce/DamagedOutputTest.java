@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.worker.OutputFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class DamagedOutputTest {
 
       submit(jobs, "job");
       AttemptId first = new AttemptId("job", FIRST, 0);
-      Path output = new WorkerFolder(jobs.world.disk("n1")).output(first);
+      Path output = OutputFiles.of(jobs.world.disk("n1"), first);
       jobs.world.sim.runUntil(() -> Files.exists(output), LIMIT);
       byte[] bytes = Files.readAllBytes(output.resolveSibling(file));
       Arrays.fill(bytes, Integer.BYTES, bytes.length, (byte) 0);

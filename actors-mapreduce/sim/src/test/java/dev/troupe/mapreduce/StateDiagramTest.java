@@ -32,7 +32,7 @@ class StateDiagramTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private final Set<String> seen = new TreeSet<>();
-  private final Logger log = (Logger) LoggerFactory.getLogger(Coordinator.class);
+  private final Logger log = (Logger) LoggerFactory.getLogger("dev.troupe.mapreduce.Coordinator");
   private final AppenderBase<ILoggingEvent> listener =
       new AppenderBase<>() {
         @Override

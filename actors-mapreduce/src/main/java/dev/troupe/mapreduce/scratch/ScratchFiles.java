@@ -1,6 +1,6 @@
 package dev.troupe.mapreduce.scratch;
 
-import dev.troupe.mapreduce.TaskLogFolder;
+import dev.troupe.mapreduce.worker.TaskLogFolder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

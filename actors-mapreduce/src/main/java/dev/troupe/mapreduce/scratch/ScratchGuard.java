@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.scratch;
 
-import dev.troupe.mapreduce.TaskLogFolder;
 import dev.troupe.mapreduce.scratch.EvictionRules.Shortage;
 import dev.troupe.mapreduce.task.child.Folders;
+import dev.troupe.mapreduce.worker.TaskLogFolder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task;
 
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One run of a task.
@@ -9,6 +10,9 @@ import dev.troupe.kryo.KryoMessage;
  * @param attempt counted from 0
  */
 public record AttemptId(String job, TaskId task, int attempt) implements KryoMessage {
+
+  /** Attempts of one life of the coordinator have numbers that those of another do not reach. */
+  @InternalApi public static final int NUMBERS_OF_A_LIFE = 10_000;
 
   /** Also the name of a folder. */
   @Override

@@ -9,11 +9,11 @@ import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.MapReduceSettings;
-import dev.troupe.mapreduce.TaskLogFolder;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.mapreduce.cluster.WorkerSettings;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
 import dev.troupe.mapreduce.task.child.ChildSettings;
+import dev.troupe.mapreduce.worker.TaskLogFolder;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
 import com.typesafe.config.ConfigException;
-import dev.troupe.mapreduce.TaskLogFolder;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
@@ -19,6 +18,7 @@ import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.child.ChildSettings;
 import dev.troupe.mapreduce.task.child.ClassPath;
 import dev.troupe.mapreduce.task.child.ProcessTaskRunner;
+import dev.troupe.mapreduce.worker.TaskLogFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

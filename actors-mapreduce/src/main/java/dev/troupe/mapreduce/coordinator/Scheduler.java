@@ -1,0 +1,415 @@
+package dev.troupe.mapreduce.coordinator;
+
+import dev.troupe.mapreduce.AttemptOutcome;
+import dev.troupe.mapreduce.AttemptReport;
+import dev.troupe.mapreduce.JobPhase;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceMessage.RunMap;
+import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
+import dev.troupe.mapreduce.MapReduceMessage.Settle;
+import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.TaskCount;
+import dev.troupe.mapreduce.coordinator.Rules.Assignment;
+import dev.troupe.mapreduce.coordinator.Rules.Free;
+import dev.troupe.mapreduce.coordinator.TaskTable.Attempt;
+import dev.troupe.mapreduce.share.Offer;
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.AttemptPolicy;
+import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.TaskId.Kind;
+import dev.troupe.mapreduce.task.files.InputNotes;
+import dev.troupe.net.Address;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Gives a coordinator's tasks to workers (§3.1, step 2). What it knows is gone with the
+ * coordinator's crash, and comes back with the workers' reports. A report costs it no more for a
+ * large job than for a small one.
+ */
+final class Scheduler {
+
+  private final Setup setup;
+  private final State state;
+  private final OutputDirectory outputs;
+  private final WorkerTable workers = new WorkerTable();
+  private final TaskTable tasks;
+  private final OfferedSlots slots;
+
+  /** Empty until the file system has told where the input is. */
+  private final Map<Kind, WaitingTasks> waiting = new EnumMap<>(Kind.class);
+
+  /** Nodes that may have room for a task of the kind; all others are full. */
+  private final Map<Kind, Set<String>> mayBeFree = new EnumMap<>(Kind.class);
+
+  /** Tasks that wait for a second attempt beside their first (§3.6). */
+  private final Set<TaskId> slow = new TreeSet<>();
+
+  private final Set<TaskId> moving = new TreeSet<>();
+
+  /** The workers whose disks have room for the job. */
+  private final Set<String> withRoom = new TreeSet<>();
+
+  private OptionalLong withoutRoomSince = OptionalLong.empty();
+  private Locality locality = Locality.NONE;
+
+  Scheduler(Setup setup, State state) {
+    this.setup = setup;
+    this.state = state;
+    this.outputs = new OutputDirectory(setup, state);
+    this.tasks = new TaskTable(total(Kind.MAP), total(Kind.REDUCE));
+    this.slots = new OfferedSlots(setup, workers, tasks);
+    for (Kind kind : Kind.values()) {
+      mayBeFree.put(kind, new TreeSet<>());
+    }
+    // A node that has failed with the last coordinator never reports to this one.
+    long due = now() + setup.settings().workerTimeout().toNanos();
+    outputs.nodes().forEach(node -> workers.lose(node, due));
+  }
+
+  OutputDirectory outputs() {
+    return outputs;
+  }
+
+  void placed(Locality known) {
+    locality = known;
+    waiting.put(Kind.MAP, new WaitingTasks(known));
+    waiting.put(Kind.REDUCE, new WaitingTasks(Locality.NONE));
+    for (Kind kind : Kind.values()) {
+      for (int number = 0; number < total(kind); number++) {
+        update(new TaskId(kind, number));
+      }
+    }
+  }
+
+  boolean isNear(int map, String node) {
+    return locality.nodes(map).contains(node);
+  }
+
+  private int total(Kind kind) {
+    return kind == Kind.MAP ? setup.splits().size() : setup.spec().reducers();
+  }
+
+  private long now() {
+    return setup.clock().monotonicNanos();
+  }
+
+  /** After the task, or one of its attempts, has changed. */
+  void update(TaskId task) {
+    WaitingTasks ofItsKind = waiting.get(task.kind());
+    if (ofItsKind == null) {
+      return;
+    }
+    if (!state.isDone(task) && (tasks.of(task).isEmpty() || slow.contains(task))) {
+      ofItsKind.add(task.number());
+    } else {
+      ofItsKind.remove(task.number());
+    }
+  }
+
+  // ---- workers
+
+  /** Takes what a worker tells of itself. Its attempts are read later, with those of others. */
+  void take(WorkerReport report) {
+    boolean tooOld = report.format() < JobFormat.CURRENT && setup.isCurrent();
+    long now = now();
+    if (tooOld || !workers.take(report, now)) {
+      return;
+    }
+    slots.take(report);
+    if (report.noRoomFor(setup.job()).isEmpty()) {
+      withRoom.add(report.worker().node());
+    } else {
+      withRoom.remove(report.worker().node());
+    }
+    Set<AttemptId> told = new HashSet<>();
+    report.attemptsOf(setup.isCurrent()).forEach(attempt -> told.add(attempt.id()));
+    for (Attempt attempt : tasks.on(report.worker().node())) {
+      boolean overdue = attempt.isSeen() || now - attempt.sinceNanos() > twoReports().toNanos();
+      if (attempt.life != report.life() || (overdue && !told.contains(attempt.id))) {
+        end(attempt, AttemptOutcome.LOST, "");
+      } else if (report.declined().contains(attempt.id) && !told.contains(attempt.id)) {
+        end(attempt, AttemptOutcome.STOPPED, "");
+      }
+    }
+  }
+
+  /** Returns whether tasks can be given out on the offer now. */
+  boolean take(Offer offer) {
+    slots.take(offer);
+    boolean usable = offer.slots() > 0 && slots.isUsable(offer);
+    if (usable) {
+      mayBeFree.values().forEach(nodes -> nodes.add(offer.node()));
+    }
+    return usable;
+  }
+
+  void declineUnused(Kind phase) {
+    slots.declineUnused(phase);
+  }
+
+  private Duration twoReports() {
+    return setup.settings().heartbeatInterval().multipliedBy(2);
+  }
+
+  boolean hasUnread() {
+    return workers.hasUnread();
+  }
+
+  /** Its worker gets tasks only from now on: the report may name the ones that seem idle. */
+  WorkerReport nextUnread() {
+    WorkerReport report = workers.nextUnread();
+    mayBeFree.values().forEach(nodes -> nodes.add(report.worker().node()));
+    return report;
+  }
+
+  /** Takes what a worker tells; an attempt that was not known is from now on. */
+  void seen(AttemptReport attempt, WorkerReport report) {
+    Attempt known = tasks.find(attempt.id());
+    (known == null ? begin(attempt.id(), report) : known).take(attempt, now());
+  }
+
+  /** The cluster's hint that a node has failed is true if its worker has missed a report. */
+  void suspect(String node) {
+    if (workers.isSilent(node, now(), twoReports())) {
+      nodeLost(node);
+    }
+  }
+
+  /** What its worker did is to be done elsewhere (§3.3). */
+  private void nodeLost(String node) {
+    workers.lose(node, now());
+    withRoom.remove(node);
+    tasks.on(node).forEach(attempt -> end(attempt, AttemptOutcome.LOST, ""));
+  }
+
+  /** Finds silent workers, and tells which nodes have not come back in time; each of them once. */
+  Set<String> checkWorkers() {
+    workers.silent(now(), setup.settings().workerTimeout()).forEach(this::nodeLost);
+    return workers.giveUp(now(), setup.settings().returnTimeout());
+  }
+
+  /** Why the job must fail, once no worker has had room for so long that all have reported. */
+  Optional<String> checkRoom() {
+    if (!withRoom.isEmpty()
+        || workers.nodes().isEmpty()
+        || !(waits(Kind.MAP) || waits(Kind.REDUCE))) {
+      withoutRoomSince = OptionalLong.empty();
+      return Optional.empty();
+    }
+    // From the first check that finds no room, so that an earlier pause of this process does not
+    // count.
+    long now = now();
+    withoutRoomSince = OptionalLong.of(withoutRoomSince.orElse(now));
+    if (now - withoutRoomSince.getAsLong() < setup.settings().workerTimeout().toNanos()) {
+      return Optional.empty();
+    }
+    String node = Collections.min(workers.nodes());
+    String cause = workers.report(node).noRoomFor(setup.job());
+    return Optional.of("no room on any worker, such as " + node + ": " + cause);
+  }
+
+  /** Finds the tasks of this phase that need a second attempt (§3.6). */
+  void checkAttempts(Kind phase) {
+    List<TaskId> before = List.copyOf(slow);
+    slow.clear();
+    before.forEach(this::update);
+    long now = now();
+    if (phase == Kind.MAP) {
+      // A reduce task that waits for map tasks is not slow.
+      tasks.all().stream().filter(Attempt::fetches).forEach(attempt -> attempt.restartClock(now));
+    }
+    if (waiting.containsKey(phase) && AttemptPolicy.allowsBackups(setup.spec(), phase)) {
+      boolean nearEnd = waiting.get(phase).size() == 0;
+      slow.addAll(tasks.slow(phase, setup.settings().patience(), nearEnd, now));
+      slow.forEach(this::update);
+    }
+  }
+
+  // ---- attempts that begin and end
+
+  private Attempt begin(AttemptId id, WorkerReport worker) {
+    Attempt attempt = tasks.begin(id, worker.worker(), worker.life(), now());
+    slow.remove(id.task());
+    update(id.task());
+    setup.attempts().changed(id, worker.worker().node(), AttemptOutcome.RUNNING, "");
+    return attempt;
+  }
+
+  private void end(Attempt attempt, AttemptOutcome outcome, String why) {
+    tasks.end(attempt);
+    update(attempt.id.task());
+    setup.attempts().changed(attempt.id, attempt.worker.node(), outcome, why);
+  }
+
+  /** Its output is the task's, and that is journalled. */
+  void finished(AttemptId id) {
+    for (Attempt attempt : tasks.of(id.task())) {
+      boolean won = attempt.id.equals(id);
+      if (won) {
+        tasks.finished(attempt, now());
+      }
+      settle(attempt.worker, attempt.id, won);
+      end(attempt, won ? AttemptOutcome.DONE : AttemptOutcome.STOPPED, "");
+    }
+    update(id.task());
+  }
+
+  /** The attempt has no output; the next one avoids its node. */
+  void failed(AttemptId id, AttemptOutcome outcome, String why) {
+    Attempt attempt = tasks.find(id);
+    if (attempt != null) {
+      tasks.failed(id.task(), attempt.worker.node());
+      settle(attempt.worker, id, false);
+      end(attempt, outcome, why);
+    }
+  }
+
+  void settle(Address worker, AttemptId attempt, boolean committed) {
+    setup.network().send(worker, new Settle(attempt, committed));
+  }
+
+  /** The job is over: nobody needs to go on. */
+  void stopAll() {
+    for (Attempt attempt : tasks.all()) {
+      settle(attempt.worker, attempt.id, false);
+      end(attempt, AttemptOutcome.STOPPED, "");
+    }
+  }
+
+  /** Whether a task's part of the output may be moved to its place now: one at a time. */
+  boolean beginsMove(TaskId task) {
+    return moving.add(task);
+  }
+
+  void endsMove(TaskId task) {
+    moving.remove(task);
+  }
+
+  // ---- giving out
+
+  /** Gives map tasks to free slots. Reduce tasks that need none begin to fetch meanwhile. */
+  void giveOutWhileMapping() {
+    boolean gaveMaps = giveOut(Kind.MAP, Kind.MAP);
+    if (outputs.isWorthFetching()) {
+      giveOut(Kind.REDUCE, Kind.MAP);
+    } else if (!setup.isCurrent() && !gaveMaps) {
+      makeWay();
+    }
+    outputs.tellNews(tasks);
+  }
+
+  void giveOutWhileReducing() {
+    giveOut(Kind.REDUCE, Kind.REDUCE);
+    outputs.tellNews(tasks);
+  }
+
+  private boolean giveOut(Kind kind, Kind phase) {
+    if (!waits(kind)) {
+      return false;
+    }
+    List<Free> free = new ArrayList<>();
+    for (String node : List.copyOf(mayBeFree.get(kind))) {
+      WorkerReport worker = workers.report(node);
+      int room = withRoom.contains(node) ? slots.room(worker, kind, phase) : 0;
+      if (room > 0) {
+        free.add(new Free(worker.worker(), worker.rack(), room));
+      } else {
+        mayBeFree.get(kind).remove(node);
+      }
+    }
+    List<Assignment> assigned =
+        Rules.assign(
+            waiting.get(kind),
+            free,
+            workers::rack,
+            number ->
+                tasks.avoid(
+                    new TaskId(kind, number), withRoom, setup.settings().patience(), now()));
+    assigned.forEach(assignment -> run(new TaskId(kind, assignment.task()), assignment.worker()));
+    return !assigned.isEmpty();
+  }
+
+  private boolean waits(Kind kind) {
+    return waiting.containsKey(kind) && waiting.get(kind).size() > 0;
+  }
+
+  private void run(TaskId task, Address worker) {
+    AttemptId id =
+        new AttemptId(
+            setup.job(), task, state.lives() * AttemptId.NUMBERS_OF_A_LIFE + tasks.nextTry(task));
+    begin(id, workers.report(worker.node()));
+    List<Long> skip = state.trouble(task).skip(setup.spec().skipBadRecords());
+    setup
+        .network()
+        .send(
+            worker,
+            task.kind() == Kind.MAP
+                ? new RunMap(
+                    id, setup.spec(), setup.splits().get(task.number()), skip, setup.format())
+                : new RunReduce(
+                    id,
+                    setup.spec(),
+                    outputs.of(task.number()),
+                    skip,
+                    setup.format(),
+                    total(Kind.MAP)));
+  }
+
+  /**
+   * In the format of fd3f04f6 a reduce task holds a slot while it fetches. Those that wait for lost
+   * map output must not hold the very slots in which it would be made again: the one that has least
+   * behind it gives way.
+   */
+  private void makeWay() {
+    List<Attempt> all = waits(Kind.MAP) ? tasks.all() : List.of();
+    if (all.stream().noneMatch(attempt -> attempt.is(Kind.MAP))) {
+      all.stream()
+          .filter(Attempt::misses)
+          .min(Comparator.comparingDouble(Attempt::part))
+          .ifPresent(
+              attempt -> {
+                settle(attempt.worker, attempt.id, false);
+                end(attempt, AttemptOutcome.STOPPED, "");
+              });
+    }
+  }
+
+  // ---- what people see
+
+  JobStatus status(JobPhase phase) {
+    // Output that is lost when nobody needs it any more is no map task that is not done.
+    int mapped = phase == JobPhase.DONE ? total(Kind.MAP) : state.maps().size();
+    return new JobStatus(
+        setup.job(),
+        setup.spec().name(),
+        setup.spec().outputFolder(),
+        phase,
+        count(Kind.MAP, mapped),
+        count(Kind.REDUCE, state.reduces().size()),
+        workers.nodes().size(),
+        state.failures(),
+        InputNotes.counters(setup.spec(), state.counters()),
+        state.end() == null ? "" : state.end().error(),
+        setup.acceptedMillis(),
+        state.end() == null ? 0 : state.end().millis());
+  }
+
+  private TaskCount count(Kind kind, int done) {
+    int total = total(kind);
+    double parts = tasks.parts(kind);
+    return new TaskCount(
+        total, tasks.running(kind), done, total == 0 ? 1 : Math.min(1, (done + parts) / total));
+  }
+}

@@ -1,0 +1,206 @@
+package dev.troupe.mapreduce.registry;
+
+import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
+import dev.troupe.mapreduce.VersionMark;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.InputNotes;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Makes and reads the event for an accepted job, which holds its format and its packed splits. */
+@InternalApi
+public final class AcceptedJobs {
+
+  /** Of one job: less than the replicated journal takes in one write. */
+  static final long MOST_BYTES = 12 << 20;
+
+  /** Of all that run or wait: less than the serializer takes as one snapshot. */
+  static final long MOST_BYTES_OF_ALL = 32 << 20;
+
+  /** What fd3f04f6 allows. */
+  private static final int MOST_PLAIN_SPLITS = 20_000;
+
+  private static final long MOST_PLAIN_BYTES = 4 << 20;
+
+  /** The format of fd3f04f6 keeps a length for each map task and reduce task. */
+  private static final long MOST_LENGTHS = 1_000_000;
+
+  /**
+   * All that a coordinator of fd3f04f6 sees of a job in the current format. So it fails the job
+   * with these words. It would otherwise add parts made by its release's rules to the finished
+   * ones.
+   */
+  private static final List<Split> FOR_OLD_COORDINATORS =
+      List.of(new Split(VersionMark.PATH, 0, 1, 1));
+
+  /** Stands for the reducer of a map-only job, which is stored as if it had one reduce task. */
+  private static final String NO_REDUCER = "(map-only)";
+
+  private AcceptedJobs() {}
+
+  /**
+   * A job gets the format of fd3f04f6 only if it can, and some worker knows no other.
+   *
+   * @param allCurrent whether no worker was of fd3f04f6 when the job was planned
+   */
+  static JobAccepted of(
+      String job, JobSpec spec, List<Split> splits, long millis, boolean allCurrent) {
+    if (allCurrent
+        || JobFormat.needsCurrent(spec)
+        || splits.size() > MOST_PLAIN_SPLITS
+        || bytes(splits) > MOST_PLAIN_BYTES
+        || (long) splits.size() * spec.reducers() > MOST_LENGTHS) {
+      // An old coordinator would commit a job without reduce tasks before it looks at a split.
+      JobSpec stored = spec.isMapOnly() ? withReducers(spec, NO_REDUCER, 1) : spec;
+      return new JobAccepted(
+          job, stored, FOR_OLD_COORDINATORS, millis, JobFormat.CURRENT, pack(splits));
+    }
+    return new JobAccepted(job, InputNotes.notedAsFormer(spec), splits, millis);
+  }
+
+  /** The job as it is to run. */
+  static JobSpec spec(JobAccepted job) {
+    JobSpec stored = job.spec();
+    return stored.reducer().equals(NO_REDUCER) ? withReducers(stored, "", 0) : stored;
+  }
+
+  private static JobSpec withReducers(JobSpec job, String reducer, int reducers) {
+    return new JobSpec(
+        job.name(),
+        job.mapper(),
+        reducer,
+        job.combiner(),
+        job.partitioner(),
+        job.input(),
+        job.output(),
+        job.inputs(),
+        job.outputFolder(),
+        reducers,
+        job.splitBytes(),
+        job.parameters(),
+        job.jar(),
+        job.attempts(),
+        job.silence(),
+        job.limit(),
+        job.heapMegabytes(),
+        job.skipBadRecords());
+  }
+
+  public static int mapTasks(JobAccepted job) {
+    return job.packed() == null ? job.splits().size() : ByteBuffer.wrap(job.packed()).getInt();
+  }
+
+  static List<Split> splits(JobAccepted job) {
+    return job.packed() == null ? job.splits() : unpack(job.packed());
+  }
+
+  /** About how much room it takes in the journal. */
+  static long bytes(JobAccepted job) {
+    JobSpec spec = job.spec();
+    return bytes(job.splits())
+        + (job.packed() == null ? 0 : job.packed().length)
+        + letters(spec.inputs())
+        + letters(spec.parameters().keySet())
+        + letters(spec.parameters().values());
+  }
+
+  private static long bytes(List<Split> splits) {
+    return letters(splits.stream().map(Split::path).toList()) + 4L * Long.BYTES * splits.size();
+  }
+
+  /** A letter outside ASCII takes up to three bytes. */
+  private static long letters(Collection<String> texts) {
+    return texts.stream().flatMapToInt(String::chars).mapToLong(c -> c < 0x80 ? 1 : 3).sum();
+  }
+
+  /** Their number, and then deflated what each has that does not follow from the one before it. */
+  private static byte[] pack(List<Split> splits) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    bytes.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(splits.size()).array());
+    try (DataOutputStream out =
+        new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(bytes)))) {
+      Split last = new Split("", 0, 0, 0);
+      for (Split split : splits) {
+        boolean follows =
+            split.path().equals(last.path())
+                && split.start() == last.end()
+                && split.fileLength() == last.fileLength();
+        out.writeBoolean(follows);
+        if (!follows) {
+          out.writeUTF(split.path());
+          out.writeLong(split.start());
+          out.writeLong(split.fileLength() - split.end());
+        }
+        out.writeLong(split.length());
+        last = split;
+      }
+      writeFileIds(splits, out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private static List<Split> unpack(byte[] packed) {
+    int count = ByteBuffer.wrap(packed).getInt();
+    List<Split> splits = new ArrayList<>(count);
+    ByteArrayInputStream bytes =
+        new ByteArrayInputStream(packed, Integer.BYTES, packed.length - Integer.BYTES);
+    try (DataInputStream in =
+        new DataInputStream(new BufferedInputStream(new InflaterInputStream(bytes)))) {
+      Split last = new Split("", 0, 0, 0);
+      while (splits.size() < count) {
+        if (in.readBoolean()) {
+          last = new Split(last.path(), last.end(), last.end() + in.readLong(), last.fileLength());
+        } else {
+          String path = in.readUTF();
+          long start = in.readLong();
+          long rest = in.readLong();
+          long end = start + in.readLong();
+          last = new Split(path, start, end, end + rest);
+        }
+        splits.add(last);
+      }
+      readFileIds(splits, in);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return splits;
+  }
+
+  /** Behind all else, where 08f2418d stops reading. */
+  private static void writeFileIds(List<Split> splits, DataOutputStream out) throws IOException {
+    out.writeBoolean(true);
+    long last = 0;
+    for (Split split : splits) {
+      out.writeLong(split.fileId() - last);
+      last = split.fileId();
+    }
+  }
+
+  private static void readFileIds(List<Split> splits, DataInputStream in) throws IOException {
+    if (in.read() < 0) {
+      return; // accepted by 08f2418d
+    }
+    long id = 0;
+    for (int i = 0; i < splits.size(); i++) {
+      id += in.readLong();
+      splits.set(i, splits.get(i).withFileId(id));
+    }
+  }
+}

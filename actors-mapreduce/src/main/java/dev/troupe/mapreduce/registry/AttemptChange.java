@@ -1,0 +1,42 @@
+package dev.troupe.mapreduce.registry;
+
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.mapreduce.AttemptOutcome;
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.TaskId;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * An event of the {@link AttemptHistory}.
+ *
+ * @param task null if a new coordinator has taken over the job
+ * @param millis time of day
+ */
+@InternalApi
+public record AttemptChange(
+    String job,
+    TaskId task,
+    int attempt,
+    String node,
+    AttemptOutcome outcome,
+    String why,
+    long millis)
+    implements KryoMessage, AttemptHistory.Command {
+
+  /** The whole text and the trace are in the job's error. */
+  static final int MOST_WHY = 200;
+
+  static AttemptChange of(
+      AttemptId id, String node, AttemptOutcome outcome, String why, long millis) {
+    String brief = why.length() <= MOST_WHY ? why : why.substring(0, MOST_WHY - 3) + "...";
+    return new AttemptChange(id.job(), id.task(), id.attempt(), node, outcome, brief, millis);
+  }
+
+  static AttemptChange takeover(String job, long millis) {
+    return new AttemptChange(job, null, 0, "", AttemptOutcome.LOST, "", millis);
+  }
+
+  boolean isTakeover() {
+    return task == null;
+  }
+}

@@ -1,0 +1,175 @@
+package dev.troupe.mapreduce.registry;
+
+import dev.troupe.mapreduce.AttemptState;
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobRegistry;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
+import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
+import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.RegisteredJob;
+import dev.troupe.mapreduce.RegistryState;
+import dev.troupe.mapreduce.coordinator.Coordinator;
+import dev.troupe.mapreduce.coordinator.Setup;
+import dev.troupe.mapreduce.share.Offer;
+import dev.troupe.mapreduce.share.SlotAllocator;
+import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The registry's children: a coordinator for each running job, and the history that they share. */
+@InternalApi
+public final class Coordinators {
+
+  private final ActorContext<JobRegistry.Command> registry;
+  private final MapReduceSettings settings;
+  private final NodeClock clock;
+  private final Network network;
+  private final JobFiles files;
+  private final KnownWorkers workers;
+  private final ActorRef<JobStatus> statuses;
+  private final Map<Integer, ActorRef<Coordinator.Command>> byNumber = new TreeMap<>();
+  private final Map<String, ActorRef<Coordinator.Command>> byJob = new TreeMap<>();
+  private final SlotAllocator allocator;
+  private ActorRef<AttemptHistory.Command> history;
+  private int spawned;
+
+  /**
+   * @param statuses is told by each coordinator how its job stands
+   */
+  public Coordinators(
+      ActorContext<JobRegistry.Command> registry,
+      MapReduceSettings settings,
+      NodeClock clock,
+      Network network,
+      JobFiles files,
+      KnownWorkers workers,
+      ActorRef<JobStatus> statuses) {
+    this.registry = registry;
+    this.settings = settings;
+    this.clock = clock;
+    this.network = network;
+    this.files = files;
+    this.workers = workers;
+    this.statuses = statuses;
+    this.allocator = new SlotAllocator(settings.heartbeatInterval(), settings.workerTimeout());
+  }
+
+  /** At each recovery of the registry, because a restart ends all its children. */
+  public void beginAnew(List<String> resumedJobs) {
+    byNumber.clear();
+    byJob.clear();
+    share();
+    history =
+        registry.spawn(AttemptHistory.create(settings, clock, network), "history-" + spawned++);
+    resumedJobs.forEach(job -> history.tell(AttemptChange.takeover(job, clock.wallMillis())));
+  }
+
+  /** Spawns one for each started job that has none. */
+  public void spawnMissing(RegistryState state) {
+    for (RegisteredJob job : state.jobs().values()) {
+      if (!job.waits() && !byNumber.containsKey(job.coordinator())) {
+        byNumber.put(job.coordinator(), spawn(job.coordinator(), job.accepted()));
+      }
+    }
+  }
+
+  private ActorRef<Coordinator.Command> spawn(int number, JobAccepted job) {
+    ActorRef<JobRegistry.Command> self = registry.getSelf();
+    Setup setup =
+        new Setup(
+            number,
+            job.job(),
+            AcceptedJobs.spec(job),
+            AcceptedJobs.splits(job),
+            job.format(),
+            job.millis(),
+            settings,
+            clock,
+            network,
+            files,
+            statuses,
+            AttemptHistory.listener(history, clock),
+            offer -> self.tell(new JobRegistry.Declined(offer)));
+    ActorRef<Coordinator.Command> coordinator =
+        registry.spawn(Coordinator.create(setup), "coordinator-" + number + "-" + spawned++);
+    registry.watchWith(coordinator, new JobRegistry.CoordinatorStopped(number, coordinator));
+    // The job need not wait for the workers' next reports.
+    workers
+        .heardWithin(settings.heartbeatInterval().multipliedBy(2))
+        .forEach(report -> coordinator.tell(new Coordinator.Seen(report)));
+    byJob.put(job.job(), coordinator);
+    share();
+    return coordinator;
+  }
+
+  /** Gives each coordinator the report, and its share of that worker's free slots. */
+  public void passOn(WorkerReport report) {
+    List<String> holders =
+        Stream.concat(report.attempts().stream(), report.current().stream())
+            .filter(attempt -> attempt.state() == AttemptState.RUNNING && !attempt.fetches())
+            .map(attempt -> attempt.id().job())
+            .toList();
+    SlotAllocator.Slots slots =
+        new SlotAllocator.Slots(
+            report.worker().node(), report.life(), report.number(), report.freeSlots(), holders);
+    List<Offer> offers = allocator.take(slots, clock.monotonicNanos());
+    if (byJob.size() > 1) {
+      send(offers);
+    }
+    tellAll(new Coordinator.Seen(report));
+  }
+
+  public void declined(Offer offer) {
+    send(allocator.decline(offer));
+  }
+
+  private void share() {
+    send(allocator.share(byJob.keySet(), clock.monotonicNanos()));
+  }
+
+  private void send(List<Offer> offers) {
+    offers.forEach(offer -> byJob.get(offer.job()).tell(new Coordinator.Offered(offer)));
+  }
+
+  public void tellAll(Coordinator.Command command) {
+    byNumber.values().forEach(coordinator -> coordinator.tell(command));
+  }
+
+  public void kill(RegisteredJob job) {
+    of(job).ifPresent(coordinator -> coordinator.tell(Coordinator.Kill.INSTANCE));
+  }
+
+  public void stop(RegisteredJob job) {
+    of(job).ifPresent(registry::stop);
+  }
+
+  /** A job has none while it waits, and for a moment after a restart. */
+  private Optional<ActorRef<Coordinator.Command>> of(RegisteredJob job) {
+    return Optional.ofNullable(byNumber.get(job.coordinator()));
+  }
+
+  /** Whether its journal is free for another writer: not if it has one already, after a restart. */
+  public boolean forget(JobRegistry.CoordinatorStopped stopped) {
+    byJob.values().remove(stopped.coordinator());
+    share();
+    return byNumber.remove(stopped.number(), stopped.coordinator());
+  }
+
+  /**
+   * Has the history answer a request for a job's timeline.
+   *
+   * @param endedMillis when the job ended; 0 if it has not
+   */
+  public void showTimeline(AskTimeline ask, long endedMillis) {
+    history.tell(new AttemptHistory.Show(ask, endedMillis));
+  }
+}

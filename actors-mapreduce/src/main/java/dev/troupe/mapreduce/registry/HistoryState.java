@@ -1,0 +1,67 @@
+package dev.troupe.mapreduce.registry;
+
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.mapreduce.Timeline;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The attempts of the latest jobs; the job that has been quiet for longest comes first. */
+@InternalApi
+public final class HistoryState {
+
+  /** Older jobs are forgotten beyond so many attempts. It keeps a snapshot at about 1 MB. */
+  static final int MOST_ATTEMPTS = 20_000;
+
+  /** What is stored of it. */
+  public record Snapshot(List<Timeline> jobs) implements KryoMessage {}
+
+  private final int mostJobs;
+  private final Map<String, JobAttempts> jobs = new LinkedHashMap<>();
+
+  HistoryState(int mostJobs) {
+    this.mostJobs = mostJobs;
+  }
+
+  static HistoryState of(Snapshot snapshot, int mostJobs) {
+    HistoryState state = new HistoryState(mostJobs);
+    snapshot.jobs().forEach(job -> state.jobs.put(job.job(), JobAttempts.of(job)));
+    return state;
+  }
+
+  Snapshot toSnapshot() {
+    return new Snapshot(jobs.values().stream().map(JobAttempts::toSnapshot).toList());
+  }
+
+  /** The empty state stays empty: a restart after a failed write begins with it again. */
+  HistoryState apply(AttemptChange change) {
+    return (jobs.isEmpty() ? new HistoryState(mostJobs) : this).change(change);
+  }
+
+  private HistoryState change(AttemptChange change) {
+    JobAttempts attempts = jobs.remove(change.job());
+    if (attempts == null) {
+      makeRoom();
+      attempts = new JobAttempts(change.job());
+    }
+    attempts.apply(change);
+    jobs.put(change.job(), attempts);
+    return this;
+  }
+
+  private void makeRoom() {
+    int total = jobs.values().stream().mapToInt(JobAttempts::size).sum();
+    Iterator<JobAttempts> oldest = jobs.values().iterator();
+    while (jobs.size() >= mostJobs || total > MOST_ATTEMPTS) {
+      total -= oldest.next().size();
+      oldest.remove();
+    }
+  }
+
+  /** See {@link JobAttempts#shown}; without attempts if the job is not known. */
+  Timeline shown(String job, long endedMillis) {
+    return jobs.getOrDefault(job, new JobAttempts(job)).shown(endedMillis);
+  }
+}

@@ -1,0 +1,152 @@
+package dev.troupe.mapreduce.registry;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobPaths;
+import dev.troupe.mapreduce.MapReduceSettings.Limits;
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.PinnedFiles;
+import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.InputNotes;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Looks a job over before anything of it runs.
+ *
+ * @param spec the job as it is journaled, with what the planner has found; null if it is refused
+ * @param splits one for each map task
+ * @param anyWorkerOld whether it was planned so that workers of fd3f04f6 can take part
+ * @param refusal why the job is not run; empty if it is
+ */
+@InternalApi
+public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, String refusal) {
+
+  /** Letters of all paths: each task is told the whole job, in one message. */
+  private static final int MOST_INPUT_NAMES = 500_000;
+
+  /** Fails only if the file system does not answer. */
+  static CompletionStage<JobPlan> of(
+      String job, JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
+    Optional<String> mistake = mistake(job, spec, limits);
+    if (mistake.isPresent()) {
+      return refused(mistake.get());
+    }
+    return files
+        .exists(spec.outputFolder())
+        .thenCompose(
+            there ->
+                there
+                    ? refused("the output folder " + spec.outputFolder() + " exists already")
+                    : jar(spec, files)
+                        .thenCompose(
+                            has -> has ? splits(job, spec, files, limits, workers) : noJar(spec)));
+  }
+
+  private static Optional<String> mistake(String job, JobSpec spec, Limits limits) {
+    if (!JobPaths.isId(job)) {
+      return Optional.of("a job's id has 1 to 80 letters, digits, '-', '_' and '.': " + job);
+    }
+    if (spec.inputs().isEmpty()) {
+      return Optional.of("the job has no input");
+    }
+    if (spec.inputs().stream().mapToInt(String::length).sum() > MOST_INPUT_NAMES) {
+      return Optional.of(
+          String.format(
+              Locale.ROOT,
+              "the job names %,d inputs one by one: name their folder instead",
+              spec.inputs().size()));
+    }
+    if (!spec.outputFolder().startsWith("/") || spec.outputFolder().endsWith("/")) {
+      return Optional.of("the output must be the path of a folder, not " + spec.outputFolder());
+    }
+    if (spec.reducers() < 0 || spec.reducers() > limits.reduceTasks()) {
+      return Optional.of(
+          "a job has 0 to %s reduce tasks (troupe.mapreduce.reduce-tasks), not %s"
+              .formatted(limits.reduceTasks(), spec.reducers()));
+    }
+    return Optional.empty();
+  }
+
+  private static CompletionStage<Boolean> jar(JobSpec spec, JobFiles files) {
+    return spec.jar().map(files::exists).orElse(CompletableFuture.completedFuture(true));
+  }
+
+  private static CompletionStage<JobPlan> noJar(JobSpec spec) {
+    return refused("the job's classes are not there: " + spec.jar().orElseThrow());
+  }
+
+  private static CompletionStage<JobPlan> splits(
+      String job, JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
+    CompletionStage<List<InputPlan>> inputs = CompletableFuture.completedFuture(List.of());
+    for (JobSpec one : MapperInputs.of(spec)) {
+      inputs =
+          inputs.thenCompose(
+              before ->
+                  InputPlan.of(one, files, workers, limits.mapTasks())
+                      .thenApply(plan -> Stream.concat(before.stream(), Stream.of(plan)).toList()));
+    }
+    return inputs
+        .thenCompose(
+            all ->
+                PinnedFiles.pin(spec, files)
+                    .thenCompose(pinned -> joined(job, pinned, all, files, limits, workers)))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof InvalidJobException
+                        || failure.getCause() instanceof IllegalArgumentException
+                    ? refused(failure.getCause().getMessage())
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private static CompletionStage<JobPlan> joined(
+      String job,
+      JobSpec spec,
+      List<InputPlan> inputs,
+      JobFiles files,
+      Limits limits,
+      InputPlan.Workers workers) {
+    List<List<Split>> tasks = inputs.stream().flatMap(input -> input.tasks().stream()).toList();
+    if (tasks.size() > limits.mapTasks()) {
+      return refused(
+          "the input makes more than %s map tasks (troupe.mapreduce.map-tasks): take larger splits"
+              .formatted(limits.mapTasks()));
+    }
+    FileList list = FileList.of(tasks, JobPaths.folder(job));
+    boolean shares = list.bytes().length > 0;
+    JobSpec planned =
+        InputNotes.noted(
+            MapperInputs.planned(spec, inputs.stream().map(input -> input.tasks().size()).toList()),
+            inputs.stream().map(InputPlan::listing).toList());
+    boolean recordsAsText =
+        spec.input() == InputKind.TEXT
+            && inputs.stream()
+                .flatMap(input -> input.listing().files().stream())
+                .anyMatch(file -> file.kind() == FileTree.Kind.RECORDS);
+    if (shares || recordsAsText || inputs.stream().anyMatch(InputPlan::packed)) {
+      Map<String, String> parameters = new TreeMap<>(planned.parameters());
+      parameters.put(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT));
+      planned = planned.withParameters(parameters);
+    }
+    JobPlan plan = new JobPlan(planned, list.splits(), workers.anyOld(), "");
+    return shares
+        ? files.write(list.path(), list.bytes()).thenApply(written -> plan)
+        : CompletableFuture.completedFuture(plan);
+  }
+
+  private static CompletionStage<JobPlan> refused(String why) {
+    return CompletableFuture.completedFuture(new JobPlan(null, List.of(), false, why));
+  }
+}

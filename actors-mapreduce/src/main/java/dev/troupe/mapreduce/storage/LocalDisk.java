@@ -1,0 +1,53 @@
+package dev.troupe.mapreduce.storage;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.Done;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Lets what blocks on the disk run where blocking is allowed. */
+@InternalApi
+public final class LocalDisk {
+
+  /** What is done there. */
+  @FunctionalInterface
+  public interface Work<T> {
+    T run() throws IOException;
+  }
+
+  /** The same, without a result. */
+  @FunctionalInterface
+  public interface Act {
+    void run() throws IOException;
+  }
+
+  private final Executor io;
+
+  public LocalDisk(Executor io) {
+    this.io = io;
+  }
+
+  /** The stage fails with an {@link UncheckedIOException}. */
+  public <T> CompletionStage<T> get(Work<T> work) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return work.run();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        },
+        io);
+  }
+
+  public CompletionStage<Done> run(Act act) {
+    return get(
+        () -> {
+          act.run();
+          return Done.getInstance();
+        });
+  }
+}

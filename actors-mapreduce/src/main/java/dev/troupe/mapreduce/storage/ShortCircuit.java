@@ -1,0 +1,130 @@
+package dev.troupe.mapreduce.storage;
+
+import dev.troupe.gfs.FileKind;
+import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.GfsLimits;
+import dev.troupe.gfs.WriteOptions;
+import dev.troupe.mapreduce.GfsJobFiles;
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.ReduceResult;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.SplitCut;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.input.ReplicaRange;
+import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.output.OutputRing;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.SharedKillSwitch;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The shorter ways between GFS and a task. If one does not apply or fails, the caller copies the
+ * whole file through {@link JobFiles}, which names what is wrong.
+ */
+@InternalApi
+public record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk disk) {
+
+  public static final CompletionStage<Boolean> NOT_TAKEN = CompletableFuture.completedStage(false);
+
+  /**
+   * Makes an input of only those bytes that the task cannot read from this node's replica; false if
+   * it does not.
+   */
+  public CompletionStage<Boolean> fetchEnds(JobSpec job, Split split, byte[] head, Path input) {
+    if (split.length() <= GfsLimits.PIECE
+        || FileList.isList(split)
+        || !InputKinds.readsStreams(job)
+        || TableInput.binaryFormat(job, head).isPresent()) {
+      return NOT_TAKEN;
+    }
+    return new GfsSplits(gfs)
+        .stat(split)
+        .thenCompose(
+            file ->
+                file.kind() == FileKind.PLAIN && file.length() == split.fileLength()
+                    ? fetchEnds(file, split, Inputs.cut(job, split, head), input)
+                    : NOT_TAKEN)
+        .exceptionally(failure -> notTaken(split.path(), failure));
+  }
+
+  private CompletionStage<Boolean> fetchEnds(
+      FileStatus file, Split split, SplitCut cut, Path input) {
+    long start = split.start();
+    long offset = start % file.chunkSize();
+    long end = Math.min(split.end() - 1, start - offset + file.chunkSize());
+    // The copy of a long rest would have to report its progress.
+    if (split.end() - end > file.chunkSize() / 8 || !cut.skipTo(end)) {
+      return NOT_TAKEN;
+    }
+    int before = (int) (start - cut.from());
+    return gfs.ownReplica(file, (int) (start / file.chunkSize()))
+        .thenCompose(
+            replica -> {
+              if (replica.isEmpty()) {
+                return NOT_TAKEN;
+              }
+              ReplicaRange range = new ReplicaRange(before, replica.get(), offset, end - start);
+              return files
+                  .toFile(
+                      gfs.read(file, cut.from(), before).concat(files.taken(split, cut, end)),
+                      input)
+                  .thenCompose(done -> disk.run(() -> range.addTo(input)))
+                  .thenApply(done -> true);
+            });
+  }
+
+  /**
+   * Saves a task's output while the task writes it. It gets its path only if the task ends well.
+   *
+   * @return why the output is lost, unless the task has failed by itself
+   */
+  public CompletionStage<Optional<Throwable>> saveWhileWritten(
+      OutputRing ring, CompletableFuture<ReduceResult> task, String path, Runnable onPiece) {
+    // A write that waits for GFS asks for no further piece, and would not notice.
+    SharedKillSwitch end = KillSwitches.shared("task");
+    var unused =
+        task.whenComplete((result, failure) -> Optional.ofNullable(failure).ifPresent(end::abort));
+    return new RingReader(ring, task.thenAccept(result -> checkUsed(ring, result)), disk, system)
+        .bytes()
+        .thenCompose(
+            bytes ->
+                bytes
+                    .via(end.flow())
+                    .map(
+                        piece -> {
+                          onPiece.run();
+                          return piece;
+                        })
+                    .runWith(gfs.write(path, WriteOptions.replace()), system))
+        .handle(
+            (saved, failure) -> {
+              boolean lost = failure != null && !task.isCompletedExceptionally();
+              if (failure != null) {
+                ring.giveUp(); // on this thread, as a node that stops may have no other left
+              }
+              return lost ? Optional.of(failure) : Optional.empty();
+            });
+  }
+
+  /** A ring that the task has not found would pass for an empty output. */
+  private static void checkUsed(OutputRing ring, ReduceResult result) {
+    if (!result.output().endsWith(ring.path().getFileName())) {
+      throw new IllegalStateException("the task has written to " + result.output());
+    }
+  }
+
+  private static boolean notTaken(String path, Throwable failure) {
+    LoggerFactory.getLogger(ShortCircuit.class).debug("no short circuit for {}", path, failure);
+    return false;
+  }
+}

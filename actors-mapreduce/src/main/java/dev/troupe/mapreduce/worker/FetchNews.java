@@ -1,0 +1,31 @@
+package dev.troupe.mapreduce.worker;
+
+import dev.troupe.mapreduce.AttemptReport;
+import dev.troupe.mapreduce.AttemptReport.MissingOutput;
+import dev.troupe.mapreduce.task.ReduceTask.Segment;
+import java.util.List;
+
+/** The messages to a reduce task's attempt from the actor that fetches its input. */
+sealed interface FetchNews {
+
+  /** So much has come, from 0 to 1. */
+  record Progress(double part) implements FetchNews {}
+
+  /**
+   * The outputs that cannot be got now; each time that they change.
+   *
+   * @param known as {@link AttemptReport#known}
+   */
+  record Missing(List<MissingOutput> outputs, long known) implements FetchNews {}
+
+  /**
+   * All is here.
+   *
+   * @param segments in the order of the map tasks
+   * @param attempts for each map task, whose output it is; none if the coordinator has chosen them
+   */
+  record Complete(List<Segment> segments, int[] attempts) implements FetchNews {}
+
+  /** The local disk has failed. */
+  record Broken(Throwable failure) implements FetchNews {}
+}

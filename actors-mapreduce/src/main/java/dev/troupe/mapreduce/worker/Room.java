@@ -1,0 +1,82 @@
+package dev.troupe.mapreduce.worker;
+
+import dev.troupe.mapreduce.AttemptReport;
+import dev.troupe.mapreduce.AttemptState;
+import dev.troupe.mapreduce.scratch.RoomWatch;
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.Fault;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Tracks a worker's lack of disk room, for its reports. */
+final class Room {
+
+  private record Failed(AttemptReport report, boolean current) {}
+
+  private final SortedMap<String, String> evicted = new TreeMap<>();
+
+  /** Attempts of evicted jobs, until their coordinators settle them. They have no files. */
+  private final Map<AttemptId, Failed> failed = new LinkedHashMap<>();
+
+  private RoomWatch.News state = new RoomWatch.Enough();
+
+  void take(RoomWatch.News news) {
+    if (news instanceof RoomWatch.Evicted eviction) {
+      evicted.put(eviction.job(), eviction.cause());
+    } else {
+      state = news;
+    }
+  }
+
+  boolean isEnough() {
+    return state instanceof RoomWatch.Enough;
+  }
+
+  /** Why no job has room; empty if one may. */
+  String full() {
+    return state instanceof RoomWatch.Full full ? full.cause() : "";
+  }
+
+  boolean hasEvicted(String job) {
+    return evicted.containsKey(job);
+  }
+
+  SortedMap<String, String> evicted() {
+    return new TreeMap<>(evicted);
+  }
+
+  /** It counts as a failure, or a task that fits nowhere would try every node. */
+  void fail(AttemptReport last, boolean current, String node) {
+    String text = "no room on " + node + ": " + evicted.get(last.id().job());
+    AttemptReport report =
+        new AttemptReport(
+            last.id(),
+            AttemptState.FAILED,
+            1,
+            last.steps() + 1,
+            new long[0],
+            new TreeMap<>(),
+            Fault.of(Fault.Kind.DISK, text),
+            List.of(),
+            false,
+            last.known());
+    failed.put(last.id(), new Failed(report, current));
+  }
+
+  Stream<AttemptReport> unsettled(boolean current) {
+    return failed.values().stream().filter(one -> one.current() == current).map(Failed::report);
+  }
+
+  void settle(AttemptId attempt) {
+    failed.remove(attempt);
+  }
+
+  void forget(String job) {
+    evicted.remove(job);
+    failed.keySet().removeIf(attempt -> attempt.job().equals(job));
+  }
+}

@@ -1,0 +1,330 @@
+package dev.troupe.mapreduce.worker;
+
+import dev.troupe.mapreduce.AttemptReport;
+import dev.troupe.mapreduce.AttemptReport.MissingOutput;
+import dev.troupe.mapreduce.AttemptState;
+import dev.troupe.mapreduce.MapReduceMessage.Order;
+import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
+import dev.troupe.mapreduce.MapReduceMessage.OutputsMoved;
+import dev.troupe.mapreduce.MapReduceMessage.RunMap;
+import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
+import dev.troupe.mapreduce.MapReduceMessage.Settle;
+import dev.troupe.mapreduce.WorkerSetup;
+import dev.troupe.mapreduce.storage.LocalDisk;
+import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.ReduceTask.Segment;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * One run of a task. It is running until its coordinator settles it: then it is committed, and its
+ * output stays, or abandoned, and nothing stays. It stops when that is done.
+ */
+final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
+
+  /** What it is told. */
+  sealed interface Command {}
+
+  /** What its coordinator wants of it. */
+  record Told(Order order) implements Command {}
+
+  /** A reduce task that has fetched its input may run. */
+  enum SlotFree implements Command {
+    INSTANCE
+  }
+
+  private record Progress(double part) implements Command {}
+
+  private record Opened(Path folder, Path path, FileChannel file) implements Command {}
+
+  private record Fetching(FetchNews news) implements Command {}
+
+  private record Ended(AttemptWork.Result result, Throwable failure) implements Command {}
+
+  private enum CleanedUp implements Command {
+    INSTANCE
+  }
+
+  private final Order order;
+  private final WorkerSetup setup;
+  private final AttemptWork work;
+  private final ActorRef<AttemptReport> worker;
+
+  // Of a reduce task, one of them while it fetches.
+  private ActorRef<OutputFetcher.Command> outputFetcher;
+  private ActorRef<SegmentFetcher.Command> segmentFetcher;
+
+  /** What the coordinator has said before the fetcher was there. */
+  private OutputsAt early;
+
+  /** What was fetched, from when it is whole until the task has a slot. */
+  private List<Segment> input;
+
+  /** As {@link FetchNews.Complete#attempts}. */
+  private int[] mapAttempts = {};
+
+  private boolean fetches;
+  private long known;
+  private Path folder;
+  private AttemptReport report;
+  private boolean ended;
+  private boolean abandoned;
+
+  private TaskAttempt(
+      ActorContext<Command> context,
+      Order order,
+      WorkerSetup setup,
+      Folder folder,
+      JobJars jars,
+      ActorRef<AttemptReport> worker) {
+    super(context);
+    this.order = order;
+    this.setup = setup;
+    this.worker = worker;
+    ActorRef<Command> self = context.getSelf();
+    this.work =
+        new AttemptWork(
+            order.attempt(), setup, folder, jars, part -> self.tell(new Progress(part)));
+    this.report = running(order);
+    this.fetches = report.fetches();
+    if (order instanceof RunMap map) {
+      context.pipeToSelf(work.map(map), Ended::new);
+    } else {
+      context.pipeToSelf(work.begin().thenCompose(this::open), this::opened);
+    }
+  }
+
+  /**
+   * Begins to run.
+   *
+   * @param order a {@link RunMap} or {@link RunReduce}
+   * @param worker is told whenever anything of the attempt changes
+   */
+  static Behavior<Command> create(
+      Order order, WorkerSetup setup, Folder folder, JobJars jars, ActorRef<AttemptReport> worker) {
+    return Behaviors.setup(context -> new TaskAttempt(context, order, setup, folder, jars, worker));
+  }
+
+  /** Of an attempt that has just begun. */
+  static AttemptReport running(Order order) {
+    boolean fetches = order instanceof RunReduce && order.isCurrent();
+    return new AttemptReport(
+        order.attempt(),
+        AttemptState.RUNNING,
+        0,
+        0,
+        new long[0],
+        new TreeMap<>(),
+        null,
+        List.of(),
+        fetches,
+        0);
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Told.class, told -> onOrder(told.order()))
+        .onMessage(Opened.class, this::onOpened)
+        .onMessage(Fetching.class, fetching -> onFetching(fetching.news()))
+        .onMessageEquals(SlotFree.INSTANCE, this::reduce)
+        .onMessage(Progress.class, progress -> onProgress(progress.part()))
+        .onMessage(Ended.class, this::onEnded)
+        .onMessageEquals(CleanedUp.INSTANCE, Behaviors::stopped)
+        .build();
+  }
+
+  // ---- running: a reduce task's input
+
+  private CompletionStage<Opened> open(Path own) {
+    Path path = own.resolve("segments");
+    return new LocalDisk(setup.io())
+        .get(
+            () ->
+                new Opened(
+                    own,
+                    path,
+                    FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)));
+  }
+
+  private Command opened(Opened opened, Throwable failure) {
+    return failure == null ? opened : new Ended(null, failure);
+  }
+
+  private Behavior<Command> onOpened(Opened opened) {
+    folder = opened.folder();
+    RunReduce reduce = (RunReduce) order;
+    ActorRef<FetchNews> news = getContext().messageAdapter(FetchNews.class, Fetching::new);
+    if (order.isCurrent()) {
+      outputFetcher =
+          getContext()
+              .spawn(
+                  OutputFetcher.create(reduce, setup, opened.path(), opened.file(), news),
+                  "fetcher");
+      if (early != null) {
+        outputFetcher.tell(new OutputFetcher.Announced(early));
+      }
+    } else {
+      segmentFetcher =
+          getContext()
+              .spawn(
+                  SegmentFetcher.create(
+                      order.attempt(), reduce.outputs(), setup, opened.path(), opened.file(), news),
+                  "fetcher");
+    }
+    if (abandoned) {
+      stopFetching();
+      return onEnded(new Ended(null, null));
+    }
+    return this;
+  }
+
+  private boolean hasFetcher() {
+    return outputFetcher != null || segmentFetcher != null;
+  }
+
+  private void stopFetching() {
+    getContext().getChildren().forEach(getContext()::stop);
+    outputFetcher = null;
+    segmentFetcher = null;
+  }
+
+  private Behavior<Command> onFetching(FetchNews news) {
+    if (!hasFetcher()) {
+      return this;
+    }
+    if (news instanceof FetchNews.Progress progress) {
+      return onProgress(0.5 * Math.min(1, progress.part()));
+    } else if (news instanceof FetchNews.Missing missing) {
+      known = missing.known();
+      tell(AttemptState.RUNNING, report.part(), missing.outputs(), null, null);
+    } else if (news instanceof FetchNews.Complete complete) {
+      return onFetched(complete);
+    } else if (news instanceof FetchNews.Broken broken) {
+      stopFetching();
+      return onEnded(new Ended(null, broken.failure()));
+    }
+    return this;
+  }
+
+  private Behavior<Command> onFetched(FetchNews.Complete complete) {
+    stopFetching();
+    input = complete.segments();
+    mapAttempts = complete.attempts();
+    if (!fetches) {
+      return reduce(); // in the format of fd3f04f6 it has had a slot all along
+    }
+    fetches = false;
+    tell(AttemptState.RUNNING, 0.5, List.of(), null, null);
+    return this;
+  }
+
+  private Behavior<Command> reduce() {
+    if (input != null) {
+      getContext().pipeToSelf(work.reduce((RunReduce) order, folder, input), Ended::new);
+      input = null;
+    }
+    return this;
+  }
+
+  // ---- running
+
+  private Behavior<Command> onProgress(double part) {
+    if (!ended) {
+      tell(AttemptState.RUNNING, part, report.missing(), null, null);
+    }
+    return this;
+  }
+
+  private Behavior<Command> onEnded(Ended end) {
+    ended = true;
+    fetches = false;
+    if (abandoned) {
+      return cleanUp();
+    }
+    if (end.failure() == null) {
+      tell(AttemptState.READY, 1, List.of(), end.result(), null);
+    } else {
+      work.end(); // the coordinator may need that room to journal the failure
+      Fault fault = AttemptWork.fault(end.failure());
+      tell(AttemptState.FAILED, 1, damaged(fault), null, fault);
+    }
+    return this;
+  }
+
+  /** The coordinator does not know which attempt's output was fetched. */
+  private List<MissingOutput> damaged(Fault fault) {
+    return fault.map() >= 0 && fault.map() < mapAttempts.length
+        ? List.of(new MissingOutput(fault.map(), mapAttempts[fault.map()], true))
+        : List.of();
+  }
+
+  private void tell(
+      AttemptState state,
+      double part,
+      List<MissingOutput> missing,
+      AttemptWork.Result result,
+      Fault fault) {
+    report =
+        new AttemptReport(
+            order.attempt(),
+            state,
+            part,
+            report.steps() + 1,
+            result == null || order.isCurrent() ? new long[0] : result.lengths(),
+            result == null ? new TreeMap<>() : result.counters(),
+            fault,
+            missing,
+            fetches,
+            known);
+    if (!abandoned) {
+      worker.tell(report);
+    }
+  }
+
+  // ---- committed, abandoned
+
+  private Behavior<Command> onOrder(Order told) {
+    if (told instanceof OutputsAt news && outputFetcher != null) {
+      outputFetcher.tell(new OutputFetcher.Announced(news));
+    } else if (told instanceof OutputsAt news && folder == null) {
+      early = news;
+    } else if (told instanceof OutputsMoved moved && segmentFetcher != null) {
+      segmentFetcher.tell(new SegmentFetcher.Moved(moved.outputs()));
+    } else if (told instanceof Settle settle && !abandoned) {
+      return settle.committed() && ended ? commit() : abandon();
+    }
+    return this;
+  }
+
+  private Behavior<Command> commit() {
+    getContext().pipeToSelf(work.end(), (done, failure) -> CleanedUp.INSTANCE);
+    return this;
+  }
+
+  private Behavior<Command> abandon() {
+    abandoned = true;
+    work.stop();
+    if (hasFetcher() || input != null) {
+      stopFetching();
+      input = null;
+      ended = true;
+    }
+    return ended ? cleanUp() : this; // else when the work has ended
+  }
+
+  private Behavior<Command> cleanUp() {
+    getContext().pipeToSelf(work.drop(), (done, failure) -> CleanedUp.INSTANCE);
+    return this;
+  }
+}

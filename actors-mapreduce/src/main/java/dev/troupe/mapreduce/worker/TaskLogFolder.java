@@ -1,0 +1,185 @@
+package dev.troupe.mapreduce.worker;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import dev.troupe.mapreduce.JobPaths;
+import dev.troupe.mapreduce.TaskLog;
+import dev.troupe.mapreduce.TaskLogs;
+import dev.troupe.mapreduce.scratch.FileBytes;
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.net.NodeClock;
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The task logs on a node's disk, as {@code JOB/TASK-ATTEMPT.log}. They outlive their job, within
+ * limits of size and age. All methods block, and are safe for all threads.
+ */
+@InternalApi
+public final class TaskLogFolder {
+
+  /** {@code reference.conf} explains them. */
+  public record Limits(long bytes, Duration age) {
+    private static final String SIZE = "troupe.mapreduce.task.logs-max-size";
+    private static final String AGE = "troupe.mapreduce.task.logs-max-age";
+
+    /** Throws a {@link ConfigException} that names the key of a wrong value. */
+    public static Limits of(Config config) {
+      if (config.getBytes(SIZE) < 64 << 10) {
+        throw new ConfigException.BadValue(
+            config.getValue(SIZE).origin(), SIZE, "must be at least 64 KiB");
+      }
+      if (config.getDuration(AGE).toSeconds() < 1) {
+        throw new ConfigException.BadValue(
+            config.getValue(AGE).origin(), AGE, "must be at least 1 s");
+      }
+      return new Limits(config.getBytes(SIZE), config.getDuration(AGE));
+    }
+  }
+
+  private record Stored(File file, long millis, long room) {}
+
+  /** The room of a short file, which thus limits their number too. */
+  private static final int BLOCK = 4 << 10;
+
+  private static final Pattern NAME = Pattern.compile("(.+)-([0-9]{1,10})\\.log");
+
+  private final Path root;
+  private final Limits limits;
+  private final NodeClock clock;
+
+  /** What the last {@link #trim} has left, and the logs that were closed since. */
+  private long room;
+
+  /** The folder is made with the first log. */
+  public TaskLogFolder(Path root, Limits limits, NodeClock clock) {
+    this.root = root;
+    this.limits = limits;
+    this.clock = clock;
+  }
+
+  Limits limits() {
+    return limits;
+  }
+
+  private Path file(AttemptId attempt) {
+    return root.resolve(attempt.job()).resolve(attempt.task() + "-" + attempt.attempt() + ".log");
+  }
+
+  /** Begins the log of an attempt. Closing it deletes old logs if there are too many. */
+  public synchronized OutputStream open(AttemptId attempt) throws IOException {
+    Path path = file(attempt);
+    Files.createDirectories(path.getParent());
+    return new FileOutputStream(path.toFile()) {
+      private boolean closed;
+
+      @Override
+      public void close() throws IOException {
+        if (!closed) {
+          closed = true;
+          super.close();
+          added(path.toFile().length());
+        }
+      }
+    };
+  }
+
+  private synchronized void added(long bytes) {
+    room += Math.max(BLOCK, bytes);
+    if (room > limits.bytes()) {
+      trim();
+    }
+  }
+
+  /** The logs of a job, or of one of its tasks, by task and attempt. */
+  List<TaskLog> list(String node, String job, Optional<TaskId> wanted) {
+    List<TaskLog> logs = new ArrayList<>();
+    for (File file : JobPaths.isId(job) ? filesIn(root.resolve(job).toFile()) : List.<File>of()) {
+      Matcher name = NAME.matcher(file.getName());
+      Optional<TaskId> task = name.matches() ? TaskLogs.task(name.group(1)) : Optional.empty();
+      if (task.isPresent() && (wanted.isEmpty() || wanted.equals(task))) {
+        AttemptId attempt = new AttemptId(job, task.get(), (int) Long.parseLong(name.group(2)));
+        logs.add(new TaskLog(node, attempt, file.length()));
+      }
+    }
+    logs.sort(TaskLog.ORDER);
+    return logs;
+  }
+
+  /** Nothing if there is no such log. */
+  byte[] read(AttemptId attempt, long offset, int most) throws IOException {
+    if (!JobPaths.isId(attempt.job()) || offset < 0 || most < 0) {
+      return new byte[0];
+    }
+    try (FileChannel file = FileChannel.open(file(attempt));
+        InputStream in = Channels.newInputStream(file)) {
+      file.position(Math.min(offset, file.size()));
+      return in.readNBytes(most);
+    } catch (NoSuchFileException e) {
+      return new byte[0];
+    }
+  }
+
+  /** The room that they take, with those of running attempts. */
+  public long bytes() {
+    return new FileBytes().addFolder(root).sum();
+  }
+
+  /** Gives room back to a disk that is short of it. */
+  public void deleteOlderHalf() {
+    trimTo(bytes() / 2);
+  }
+
+  /** Deletes the logs that are too old, then the oldest until some room is free. */
+  void trim() {
+    trimTo(limits.bytes());
+  }
+
+  private synchronized void trimTo(long limit) {
+    List<File> jobs = filesIn(root.toFile());
+    List<Stored> all =
+        jobs.stream()
+            .flatMap(job -> filesIn(job).stream())
+            .filter(TaskLogFolder::isLog)
+            .map(file -> new Stored(file, file.lastModified(), Math.max(BLOCK, file.length())))
+            .sorted(Comparator.comparingLong(Stored::millis))
+            .toList();
+    room = all.stream().mapToLong(Stored::room).sum();
+    // An eighth less than the limit, or each further log would need this search.
+    long goal = room > limit ? limit - limit / 8 : room;
+    long oldest = clock.wallMillis() - limits.age().toMillis();
+    for (Stored log : all) {
+      if ((room > goal || log.millis() < oldest) && log.file().delete()) {
+        room -= log.room();
+        log.file().getParentFile().delete(); // only an empty one goes
+      }
+    }
+  }
+
+  private static boolean isLog(File file) {
+    Matcher name = NAME.matcher(file.getName());
+    return name.matches() && TaskLogs.task(name.group(1)).isPresent();
+  }
+
+  private static List<File> filesIn(File folder) {
+    File[] files = folder.listFiles();
+    return files == null ? List.of() : List.of(files);
+  }
+}

@@ -1,0 +1,6 @@
+/**
+ * The parts of {@link dev.troupe.mapreduce.Worker}, which runs tasks and serves their output
+ * (§3.1). Read {@code Slots} and {@code TaskAttempt}, then {@code MapOutputs} and {@code
+ * OutputFetcher} for the shuffle.
+ */
+package dev.troupe.mapreduce.worker;
