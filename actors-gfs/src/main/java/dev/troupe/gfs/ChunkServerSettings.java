@@ -94,7 +94,8 @@ public record ChunkServerSettings(
               : config.count("max-replicas", 1, HeapRules.MOST_FILES));
     }
 
-    JournalLimits journal() {
+    @InternalApi
+    public JournalLimits journal() {
       return new JournalLimits(journalBytes, smallAppend, checkpointAfter);
     }
   }

@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How a chunkserver stands, for people and for metrics.
@@ -98,13 +99,14 @@ public record ChunkServerStatus(
   }
 
   /** The state while its folder as a whole cannot be read. */
-  static final String WITHOUT_FOLDER = "unable to read its folder";
+  @InternalApi public static final String WITHOUT_FOLDER = "unable to read its folder";
 
   /** Before it has looked at its disk. */
   public static final ChunkServerStatus STARTING =
       new ChunkServerStatus("starting", "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-  static ChunkServerStatus withoutFolder(List<Disk> disks) {
+  @InternalApi
+  public static ChunkServerStatus withoutFolder(List<Disk> disks) {
     return new ChunkServerStatus(
         WITHOUT_FOLDER, "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, disks, Scrubbing.NONE);
   }

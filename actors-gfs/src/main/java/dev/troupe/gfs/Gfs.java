@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.client.Streams;
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.gfs.objects.ObjectStore;
 import dev.troupe.net.Address;
@@ -49,7 +50,7 @@ public interface Gfs extends AutoCloseable {
 
   /** The same, with clock and chance of the caller's. */
   static Gfs connect(ActorSystem<?> system, GfsClientWorld world) {
-    return new GfsClientStreams(system, world);
+    return new Streams(system, world);
   }
 
   /** Makes a folder, and those above it that are missing; one that is there already is fine. */

@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import java.util.Locale;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What was asked of the file system was not done; the message says what, and why. */
 public final class GfsException extends RuntimeException {
@@ -30,7 +31,8 @@ public final class GfsException extends RuntimeException {
     this.path = path;
   }
 
-  static GfsException ofLostChunk(String path, String text) {
+  @InternalApi
+  public static GfsException ofLostChunk(String path, String text) {
     return new GfsException(Refusal.FAILED, path, text, true);
   }
 

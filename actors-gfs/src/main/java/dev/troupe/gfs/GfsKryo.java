@@ -1,5 +1,10 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.master.metadata.Checkpoint;
+import dev.troupe.gfs.master.metadata.ChunkEntry;
+import dev.troupe.gfs.master.metadata.GivenAnswers;
+import dev.troupe.gfs.master.metadata.NamespacePath;
+import dev.troupe.gfs.master.metadata.WholeCheckpoint;
 import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.FileVersion;
 import dev.troupe.gfs.objects.ListQuery;
@@ -96,9 +101,9 @@ public final class GfsKryo implements KryoModule {
     table.add(374, WholeCheckpoint.Folder.class);
     table.add(375, NamespacePath.class);
     table.add(376, WholeCheckpoint.File.class);
-    table.add(377, MasterChunk.class);
-    table.add(378, MasterAnswers.Given.class);
-    table.add(379, MasterAnswers.Key.class);
+    table.add(377, ChunkEntry.class);
+    table.add(378, GivenAnswers.Given.class);
+    table.add(379, GivenAnswers.Key.class);
 
     table.continueIn(70_000, 70_199);
     table.add(70_000, GfsEvent.Upgraded.class);

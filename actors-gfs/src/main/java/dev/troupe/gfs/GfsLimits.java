@@ -1,5 +1,7 @@
 package dev.troupe.gfs;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** Sizes that clients and servers have in common. */
 public final class GfsLimits {
 
@@ -12,5 +14,17 @@ public final class GfsLimits {
   /** In place of an offset: the primary chooses it (§3.3). */
   public static final long APPEND = -1;
 
+  /** Replicas in one part of a chunkserver's report, at most. */
+  @InternalApi public static final int REPORT_PART = 2_000;
+
+  /** So few replicas are sent without being asked for. */
+  @InternalApi public static final int FEW_REPLICAS = 4;
+
   private GfsLimits() {}
+
+  /** Whether at most a tenth of a chunkserver's room for replicas is left. */
+  @InternalApi
+  public static boolean isShort(long replicas, long free) {
+    return free <= replicas / 9;
+  }
 }

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.gfs.master.metadata.GivenAnswers;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 import java.util.List;
@@ -81,11 +82,11 @@ public record GfsSettings(
       int files) {
 
     /** What a file with a chunk takes of the master's heap, with room for longer names. */
-    static final long FILE_BYTES = 150;
+    @InternalApi public static final long FILE_BYTES = 150;
 
     /** What the metadata may take of the heap of the master's node. */
     public long heapBytes() {
-      return files * FILE_BYTES + MasterAnswers.HEAP_BYTES;
+      return files * FILE_BYTES + GivenAnswers.HEAP_BYTES;
     }
   }
 

@@ -1,11 +1,15 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.master.metadata.GivenAnswers;
+import org.apache.pekko.annotation.InternalApi;
+
 /** Derives the default limits of GFS from a node's heap. */
-final class HeapRules {
+@InternalApi
+public final class HeapRules {
   static final int MOST_FILES = 100_000_000;
 
   /** The default of fd3f04f6, whose master must hold all if it takes over during an upgrade. */
-  static final int FORMER_FILES = 50_000;
+  public static final int FORMER_FILES = 50_000;
 
   /** The heap of one replica, with the listing of its files at a start. */
   static final long REPLICA_BYTES = 541;
@@ -19,10 +23,10 @@ final class HeapRules {
    * has both. Together they get a tenth of a small heap, in which a node's other services need the
    * rest, and a quarter of all beyond that.
    */
-  static int filesFor(long heap) {
+  public static int filesFor(long heap) {
     long share = Math.min(heap, SMALL_HEAP) / 10 + Math.max(0, heap - SMALL_HEAP) / 4;
     long files =
-        (share - MasterAnswers.HEAP_BYTES) / (GfsSettings.Master.FILE_BYTES + REPLICA_BYTES);
+        (share - GivenAnswers.HEAP_BYTES) / (GfsSettings.Master.FILE_BYTES + REPLICA_BYTES);
     return (int) Math.max(FORMER_FILES, Math.min(MOST_FILES, files));
   }
 }

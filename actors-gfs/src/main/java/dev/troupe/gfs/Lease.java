@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Who orders the mutations of a chunk (§3.1).
@@ -17,4 +18,10 @@ import java.util.List;
  */
 public record Lease(
     int index, long handle, long version, long length, Address primary, List<Address> replicas)
-    implements KryoMessage {}
+    implements KryoMessage {
+  /** The primary's place in the order of the nodes' names. Readers work it out too. */
+  @InternalApi
+  public static int primaryRank(long handle, long version, int replicas) {
+    return Math.floorMod(handle + version, replicas);
+  }
+}

@@ -1,5 +1,16 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.Desk;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.Upgrade;
+import dev.troupe.gfs.master.log.LogPosition;
+import dev.troupe.gfs.master.log.OperationLog;
+import dev.troupe.gfs.master.log.Standby;
+import dev.troupe.gfs.master.metadata.Checkpoint;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.master.metadata.WholeCheckpoint;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
@@ -28,9 +39,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The master (§2.3). Its operation log is its journal (§2.6.3), in the plugins of {@link
  * MastersJournal}. It begins with the state that the {@link Standby} has read, and then it is
- * active: {@link MasterDesk}. The {@link CheckpointWriter} saves that state beside it.
+ * active: {@link Desk}. The {@code CheckpointWriter} saves that state beside it.
  *
- * <p>It takes a batch at a time from {@link MasterQueue}, which stands before it: so one sync, or
+ * <p>It takes a batch at a time from {@link BatchQueue}, which stands before it: so one sync, or
  * one confirmation of its lead, serves all that came while the last one was under way. It lives
  * once; where its journal fails, the queue starts a new one.
  */
@@ -41,16 +52,18 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
    *
    * @param tick whether it is time to look after what nobody asks for
    */
-  record Batch(List<GfsMessage.ToMaster> messages, boolean tick) {}
+  @InternalApi
+  public record Batch(List<GfsMessage.ToMaster> messages, boolean tick) {}
 
   /** What a master is given, in each of its lives. */
-  record Setup(
+  @InternalApi
+  public record Setup(
       GfsSettings settings,
       Network network,
       NodeClock clock,
       RandomGenerator random,
       Consumer<MasterStatus> watcher,
-      MasterPeers peers) {}
+      Peers peers) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(Master.class);
 
@@ -59,17 +72,18 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   private final Address self;
   private final ActorRef<MasterCommand> queue;
   private ActorContext<Batch> context;
-  private MasterDesk desk;
-  private MasterUpgrade upgrade;
+  private Desk desk;
+  private Upgrade upgrade;
   private long sinceNanos;
 
   /** Not Pekko's empty state, which it would keep in the heap for as long as the actor lives. */
   private LogPosition position;
 
   /** The state after the events that are being written; null during the recovery. */
-  private MasterState decided;
+  private Metadata decided;
 
-  Master(
+  @InternalApi
+  public Master(
       Setup setup,
       MastersJournal journal,
       Address self,
@@ -104,7 +118,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
       RandomGenerator random,
       Consumer<MasterStatus> watcher) {
     return withOwnStandby(
-        new Setup(settings, network, clock, random, watcher, MasterPeers.UPGRADED),
+        new Setup(settings, network, clock, random, watcher, Peers.UPGRADED),
         Standby.create(settings, random));
   }
 
@@ -120,29 +134,32 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
       NodeClock clock,
       RandomGenerator random,
       Consumer<MasterStatus> watcher,
-      MasterPeers peers,
+      Peers peers,
       ActorRef<Standby.Command> standby) {
-    return MasterQueue.create(new Setup(settings, network, clock, random, watcher, peers), standby);
+    return BatchQueue.create(new Setup(settings, network, clock, random, watcher, peers), standby);
   }
 
   /** For measurements: on an empty journal, with a state that no log has. */
   static Behavior<MasterCommand> createOn(
-      MasterState state,
+      Metadata state,
       GfsSettings settings,
       Network network,
       NodeClock clock,
       RandomGenerator random,
       Consumer<MasterStatus> watcher) {
     return withOwnStandby(
-        new Setup(settings, network, clock, random, watcher, MasterPeers.UPGRADED),
+        new Setup(settings, network, clock, random, watcher, Peers.UPGRADED),
         Standby.create(settings, () -> state));
   }
 
-  static Behavior<MasterCommand> withOwnStandby(Setup setup, Behavior<Standby.Command> standby) {
-    return Behaviors.setup(context -> MasterQueue.create(setup, context.spawn(standby, "standby")));
+  @InternalApi
+  public static Behavior<MasterCommand> withOwnStandby(
+      Setup setup, Behavior<Standby.Command> standby) {
+    return Behaviors.setup(context -> BatchQueue.create(setup, context.spawn(standby, "standby")));
   }
 
-  Behavior<Batch> behavior() {
+  @InternalApi
+  public Behavior<Batch> behavior() {
     return Behaviors.setup(
         given -> {
           context = given;
@@ -162,7 +179,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
 
   @Override
   public MasterState emptyState() {
-    return MasterState.EMPTY;
+    return new MasterState(Metadata.EMPTY);
   }
 
   @Override
@@ -172,7 +189,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
 
   private Effect<GfsEvent.Batch, MasterState> onBatch(Batch batch) {
     NodeClock clock = setup.clock();
-    MasterTurn turn = new MasterTurn(position.state(), clock.monotonicNanos(), clock.wallMillis());
+    Turn turn = new Turn(position.state(), clock.monotonicNanos(), clock.wallMillis());
     upgrade.look(turn);
     expectChunkServers(turn, batch);
     for (GfsMessage.ToMaster message : batch.messages()) {
@@ -200,7 +217,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   }
 
   /** The cluster's hints come only now and then, and a new master's first lease may be sooner. */
-  private void expectChunkServers(MasterTurn turn, Batch batch) {
+  private void expectChunkServers(Turn turn, Batch batch) {
     if (turn.nanos() - sinceNanos < setup.settings().master().missingAfter().toNanos()
         && batch.messages().stream().anyMatch(GfsMessage.AskLease.class::isInstance)) {
       for (String node : setup.peers().expected()) {
@@ -210,21 +227,21 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   }
 
   /** May run on the thread that confirms, so it touches nothing that changes. */
-  private void finish(MasterTurn turn, MasterStatus status, LogPosition reached) {
+  private void finish(Turn turn, MasterStatus status, LogPosition reached) {
     try {
       turn.sendAll(setup.network());
     } finally {
-      queue.tell(new MasterQueue.Ready(status, reached));
+      queue.tell(new BatchQueue.Ready(status, reached));
     }
   }
 
   @Override
   public EventHandler<MasterState, GfsEvent.Batch> eventHandler() {
-    return (state, event) -> onEvent(event, lastSequenceNumber(context));
+    return (state, event) -> new MasterState(onEvent(event, lastSequenceNumber(context)));
   }
 
   /** An event is applied once: by the standby, or when it is decided, or else here. */
-  private MasterState onEvent(GfsEvent.Batch event, long sequence) {
+  private Metadata onEvent(GfsEvent.Batch event, long sequence) {
     if (decided != null) {
       position = new LogPosition(decided, sequence);
     } else if (sequence > position.sequence()) {
@@ -238,7 +255,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     return newSignalHandlerBuilder()
         .onSignal(RecoveryCompleted.instance(), state -> onRecovered())
         .onSignal(
-            SnapshotCompleted.class, (state, done) -> queue.tell(new MasterQueue.Marked(position)))
+            SnapshotCompleted.class, (state, done) -> queue.tell(new BatchQueue.Marked(position)))
         .onSignal(SnapshotFailed.class, Master::onSnapshotFailed)
         .build();
   }
@@ -246,10 +263,10 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   private void onRecovered() {
     position.require(lastSequenceNumber(context));
     long nanos = setup.clock().monotonicNanos();
-    desk = new MasterDesk(setup.settings(), setup.peers(), self, setup.random(), nanos);
+    desk = new Desk(setup.settings(), setup.peers(), self, setup.random(), nanos);
     sinceNanos = nanos;
-    upgrade = new MasterUpgrade(setup.settings(), setup.peers(), nanos);
-    queue.tell(new MasterQueue.Ready(null, position));
+    upgrade = new Upgrade(setup.settings(), setup.peers(), nanos);
+    queue.tell(new BatchQueue.Ready(null, position));
   }
 
   /** The operation log stays as it is, so nothing is lost; but the next start takes longer. */
@@ -267,12 +284,13 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     return new SnapshotAdapter<>() {
       @Override
       public Object toJournal(MasterState state) {
-        return state.isUpgraded() ? new Checkpoint.Mark() : WholeCheckpoint.of(state);
+        Metadata all = state.metadata();
+        return all.isUpgraded() ? new Checkpoint.Mark() : WholeCheckpoint.of(all);
       }
 
       @Override
       public MasterState fromJournal(Object snapshot) {
-        return position.state();
+        return new MasterState(position.state());
       }
     };
   }

@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How the file system is, for people and metrics.
@@ -109,11 +110,13 @@ public record MasterStatus(
   public static final MasterStatus RECOVERING =
       new MasterStatus(false, 0, 0, 0, 0, 0, 0, List.of());
 
-  MasterStatus recovering() {
+  @InternalApi
+  public MasterStatus recovering() {
     return with(false, waitingRequests);
   }
 
-  MasterStatus waiting(int requests) {
+  @InternalApi
+  public MasterStatus waiting(int requests) {
     return with(active, requests);
   }
 

@@ -12,5 +12,5 @@ import org.apache.pekko.stream.Attributes;
 @InternalApi
 public record PieceSize(IntSupplier bytes) implements Attributes.Attribute {
 
-  static final PieceSize FULL = new PieceSize(() -> GfsLimits.PIECE);
+  public static final PieceSize FULL = new PieceSize(() -> GfsLimits.PIECE);
 }

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -23,13 +24,14 @@ public final class RecordFormat {
   /** The most bytes that a record can have in any file. */
   public static final int MOST = GfsLimits.PIECE - HEADER;
 
-  static final int MAGIC = 0x47465372;
+  @InternalApi public static final int MAGIC = 0x47465372;
   private static final int CHECKED = HEADER - Integer.BYTES;
 
   private RecordFormat() {}
 
   /** The most bytes that a record can have in a file with chunks of this size (§3.3). */
-  static int most(long chunkSize) {
+  @InternalApi
+  public static int most(long chunkSize) {
     return (int) Math.min(GfsLimits.PIECE, chunkSize / 4) - HEADER;
   }
 
@@ -39,7 +41,8 @@ public final class RecordFormat {
    * @param writer a number that no other writer has drawn
    * @param number higher than that of this writer's records before it
    */
-  static void put(ByteBuffer to, long fileId, long writer, long number, ByteString record) {
+  @InternalApi
+  public static void put(ByteBuffer to, long fileId, long writer, long number, ByteString record) {
     int begin = to.position();
     to.putInt(MAGIC).putInt(record.size()).putLong(writer).putLong(number).putInt(0);
     record.copyToBuffer(to);
@@ -48,7 +51,8 @@ public final class RecordFormat {
   }
 
   /** The checksum that the record which begins there should have. */
-  static int checksum(long fileId, byte[] bytes, int begin, int length) {
+  @InternalApi
+  public static int checksum(long fileId, byte[] bytes, int begin, int length) {
     CRC32C crc = new CRC32C();
     crc.update(ByteBuffer.allocate(Long.BYTES).putLong(0, fileId));
     crc.update(bytes, begin, CHECKED);

@@ -2,20 +2,10 @@
  * The Google File System (Ghemawat, Gobioff, Leung, SOSP 2003), played by typed actors. Section
  * numbers in comments are the paper's.
  *
- * <p>Reading order: {@link dev.troupe.gfs.GfsMessage} is what the participants say to each other.
- *
- * <ul>
- *   <li>The master: {@code MasterQueue} gathers a batch, {@code Master} logs it, and {@code
- *       MasterDesk} hands each message to a {@code ...Rules} or {@code Master...} class. {@code
- *       GfsEvent} and {@code MasterState} survive a crash, with {@code Namespace} and {@code
- *       ChunkTable}. {@code NewVersion} explains why no acknowledged byte is lost.
- *   <li>A chunkserver: {@code ChunkServer}, {@code ChunkServerServing} and {@code Replica}; {@code
- *       Primary} and {@code Secondary} for a mutation; {@code ReplicaOrders} for the master's
- *       orders; and the package {@code disk}.
- *   <li>A client: {@code Gfs}, {@code GfsClientStreams} and the actor {@code GfsClient}; then
- *       {@code ReadPieces}, {@code WriteSession} and {@code RecordAppender}. The package {@code
- *       objects} adds what S3 needs.
- * </ul>
+ * <p>Applications begin at {@link dev.troupe.gfs.Gfs}. {@link dev.troupe.gfs.GfsMessage} is what
+ * the participants say to each other, and {@link dev.troupe.gfs.GfsEvent} what survives a crash of
+ * the master. Each role has a package: {@code master}, {@code chunkserver} and {@code client}. The
+ * package {@code objects} adds what S3 needs.
  *
  * <p>Where it differs from the paper:
  *

@@ -3,6 +3,15 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.gfs.master.Desk;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.metadata.ChunkEntry;
+import dev.troupe.gfs.master.metadata.ChunkHolders;
+import dev.troupe.gfs.master.metadata.GivenAnswers;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.NamespacePath;
+import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.master.metadata.WholeCheckpoint;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
@@ -39,8 +48,8 @@ class FormerReleaseTest {
   record Checkpoint(
       List<WholeCheckpoint.Folder> folders,
       List<WholeCheckpoint.File> files,
-      List<MasterChunk> chunks,
-      List<MasterAnswers.Given> answers,
+      List<ChunkEntry> chunks,
+      List<GivenAnswers.Given> answers,
       long lastFileId,
       long lastHandle) {}
 
@@ -69,9 +78,9 @@ class FormerReleaseTest {
       table.add(374, WholeCheckpoint.Folder.class);
       table.add(375, NamespacePath.class);
       table.add(376, WholeCheckpoint.File.class);
-      table.add(377, MasterChunk.class);
-      table.add(378, MasterAnswers.Given.class);
-      table.add(379, MasterAnswers.Key.class);
+      table.add(377, ChunkEntry.class);
+      table.add(378, GivenAnswers.Given.class);
+      table.add(379, GivenAnswers.Key.class);
     }
   }
 
@@ -86,8 +95,8 @@ class FormerReleaseTest {
               new GfsEvent.VersionRaised(70, 2, List.of("n2")),
               new GfsEvent.VersionSettled(70, 2, List.of("n1", "n2"))));
 
-  private static MasterState formerState() {
-    return MasterState.EMPTY.after(
+  private static Metadata formerState() {
+    return Metadata.EMPTY.after(
         new GfsEvent.Batch(
             1,
             List.of(
@@ -106,7 +115,7 @@ class FormerReleaseTest {
 
   @Test
   void bothMastersReadTheCheckpoint() {
-    MasterState state = formerState().after(NEWER);
+    Metadata state = formerState().after(NEWER);
     byte[] bytes = CODEC.toBytes(WholeCheckpoint.of(state));
 
     assertThat(((Checkpoint) FORMER.fromBytes(bytes)).chunks()).containsExactly(state.chunk(70));
@@ -146,10 +155,9 @@ class FormerReleaseTest {
   @Test
   void theHoldersOfFormerChunksAreLearnedAndUntilThenNobodyMayLeave() {
     Address master = new Address("n0", "", 0, GfsActors.MASTER);
-    MasterDesk desk =
-        new MasterDesk(
-            GfsSettings.of(ConfigFactory.load()), MasterPeers.UPGRADED, master, new Random(1), 0);
-    MasterTurn turn = new MasterTurn(formerState(), Duration.ofSeconds(1).toNanos(), 1);
+    Desk desk =
+        new Desk(GfsSettings.of(ConfigFactory.load()), Peers.UPGRADED, master, new Random(1), 0);
+    Turn turn = new Turn(formerState(), Duration.ofSeconds(1).toNanos(), 1);
     desk.take(turn, new GfsMessage.Retire(master, 1, "n2"));
     desk.tick(turn);
     assertThat(desk.status(turn).retiring().get(0).mayLeave()).isFalse();

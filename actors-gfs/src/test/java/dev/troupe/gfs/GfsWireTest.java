@@ -2,6 +2,8 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.WholeCheckpoint;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoTables;
 import dev.troupe.net.Address;
@@ -52,8 +54,8 @@ class GfsWireTest {
                 "n1", "c", 7, new GfsMessage.Refused(7, Refusal.NOT_FOUND, "there is no /x")));
     Map<String, Object> samples = new LinkedHashMap<>();
     samples.put("batch", new GfsEvent.Batch(1_700_000_000_001L, events));
-    MasterState state =
-        MasterState.EMPTY.after(
+    Metadata state =
+        Metadata.EMPTY.after(
             new GfsEvent.Batch(
                 1_700_000_000_002L,
                 List.of(

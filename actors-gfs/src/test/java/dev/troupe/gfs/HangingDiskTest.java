@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.gfs.chunkserver.Input;
 import dev.troupe.gfs.disk.ChunkFiles;
 import dev.troupe.gfs.disk.FolderFiles;
 import dev.troupe.net.Address;
@@ -90,7 +91,7 @@ class HangingDiskTest {
                     .lookup(
                         DispatcherSelector.fromConfig("troupe.gfs.chunkserver.disk-dispatcher")),
                 now -> status = now))
-        .tell(new ChunkServer.Received(new GfsMessage.MasterAt(lane.address(GfsActors.MASTER))));
+        .tell(new Input.Received(new GfsMessage.MasterAt(lane.address(GfsActors.MASTER))));
     List<Address> nodes = List.of(lane.address(GfsActors.CHUNK_SERVER));
     return Gfs.connect(kit.system(), lane, nodes);
   }

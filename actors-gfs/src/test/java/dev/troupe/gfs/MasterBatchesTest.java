@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.gfs.common.Bundles;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
@@ -33,8 +36,8 @@ class MasterBatchesTest {
 
   private record Calls(int count, BiFunction<Gfs, Integer, CompletionStage<?>> call) {}
 
-  private final MasterPeers peers =
-      new MasterPeers() {
+  private final Peers peers =
+      new Peers() {
         @Override
         public List<String> older() {
           return List.of();

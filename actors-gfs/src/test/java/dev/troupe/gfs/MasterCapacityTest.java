@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.GfsMessage.AskLease;
 import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.client.ClientView;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class MasterCapacityTest {
   private static boolean failsAtOnce(MasterWorld world, long file, long failedVersion) {
     Refused refused = (Refused) world.ask(id -> new AskLease(client(), id, file, 0, failedVersion));
     assertThat(refused.why()).isEqualTo(Refusal.NO_ROOM);
-    return GfsClientRules.isFinal(refused);
+    return ClientView.isFinal(refused);
   }
 
   @Test

@@ -13,6 +13,9 @@ import dev.troupe.gfs.GfsMessage.ListDeleted;
 import dev.troupe.gfs.GfsMessage.MakeFolder;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Undelete;
+import dev.troupe.gfs.common.RefusalTexts;
+import dev.troupe.gfs.master.chunks.GarbageRules;
+import dev.troupe.gfs.master.chunks.Servers;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.List;
@@ -185,7 +188,7 @@ class MasterDeletionsTest {
       world.ask(id -> new GfsMessage.Snapshot(client(), id, "/", "/.troupe-backup-1"));
       world.ask(id -> new MakeFolder(client(), id, "/e/f"));
       Refused refused = (Refused) world.ask(id -> new MakeFolder(client(), id, "/new"));
-      assertThat(refused.text()).startsWith(GfsClientRules.FULL).contains("/.troupe-backup-");
+      assertThat(refused.text()).startsWith(RefusalTexts.FULL).contains("/.troupe-backup-");
     }
   }
 
@@ -243,7 +246,7 @@ class MasterDeletionsTest {
   @Test
   void disksLackRoomWhenTooFewHaveSomeForANewChunk() {
     GfsSettings settings = GfsSettings.of(ConfigFactory.load());
-    MasterServers servers = new MasterServers(settings);
+    Servers servers = new Servers(settings);
     for (int i = 0; i < 4; i++) {
       servers.admit(servers.create(new Address("s" + i, "", 0, ""), 1, ""), 0);
     }

@@ -12,6 +12,8 @@ import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.OpenDraft;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Rename;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.WholeCheckpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -142,12 +144,12 @@ class MasterRecoveryTest {
 
   @Test
   void anOperationLogThatCountsFromOneGoesOnSo() {
-    MasterState state =
-        MasterState.begin(new Random(1))
+    Metadata state =
+        Metadata.begin(new Random(1))
             .after(new GfsEvent.DraftOpened(1, 1_024, 1), 5)
             .after(new GfsEvent.ChunkAdded(1, 1), 5)
             .after(new GfsEvent.ChunkAdded(1, 2), 5);
-    MasterState read = WholeCheckpoint.of(state).state();
+    Metadata read = WholeCheckpoint.of(state).state();
     assertThat(read.nextFileId()).isEqualTo(2);
     assertThat(read.nextHandle()).isEqualTo(3);
     assertThat(read.hasGiven(2)).isTrue();

@@ -10,6 +10,8 @@ import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.OpenDraft;
 import dev.troupe.gfs.GfsMessage.Publish;
 import dev.troupe.gfs.GfsMessage.Status;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
@@ -21,20 +23,20 @@ import java.util.function.LongFunction;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The real master in a simulation, with scripted chunkservers and one client. */
-final class MasterWorld implements AutoCloseable {
+public final class MasterWorld implements AutoCloseable {
   private static final Config DEFAULTS = ConfigFactory.load();
 
-  static final Duration LIMIT = Duration.ofSeconds(60);
+  public static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Address CLIENT = SimulatedNetwork.address("client", "client");
 
-  final Sim sim;
-  final TreeMap<String, ScriptedChunkServer> servers = new TreeMap<>();
+  public final Sim sim;
+  public final TreeMap<String, ScriptedChunkServer> servers = new TreeMap<>();
 
   /** All answers that the client got, in order. */
   final List<Answer> answers = new ArrayList<>();
 
   /** What the master told last. */
-  MasterStatus status;
+  public MasterStatus status;
 
   /** The nodes whose chunkservers the master's own node expects. */
   List<String> expected = List.of();
@@ -42,8 +44,8 @@ final class MasterWorld implements AutoCloseable {
   /** The lowest limit of the other voters. */
   int mostFiles = Integer.MAX_VALUE;
 
-  private final MasterPeers peers =
-      new MasterPeers() {
+  private final Peers peers =
+      new Peers() {
         @Override
         public List<String> older() {
           return List.of();
@@ -62,14 +64,14 @@ final class MasterWorld implements AutoCloseable {
 
   private long lastId;
 
-  MasterWorld(long seed, int chunkServers) {
+  public MasterWorld(long seed, int chunkServers) {
     this(seed, chunkServers, "");
   }
 
   /**
    * @param settings that differ from the defaults, in HOCON
    */
-  MasterWorld(long seed, int chunkServers, String settings) {
+  public MasterWorld(long seed, int chunkServers, String settings) {
     sim = Sim.seeded(seed);
     GfsSettings gfs = GfsSettings.of(ConfigFactory.parseString(settings).withFallback(DEFAULTS));
     sim.node(
@@ -118,13 +120,13 @@ final class MasterWorld implements AutoCloseable {
   }
 
   /** Repeats a request until it is answered. */
-  Answer ask(LongFunction<MasterRequest> request) {
+  public Answer ask(LongFunction<MasterRequest> request) {
     long id = ++lastId;
     return askAgain(request.apply(id));
   }
 
   /** The same, for a request that has its number. */
-  Answer askAgain(MasterRequest request) {
+  public Answer askAgain(MasterRequest request) {
     int before = answers.size();
     for (int i = 0; i < 60 && answer(request.id(), before) == null; i++) {
       tell(request);
@@ -148,11 +150,11 @@ final class MasterWorld implements AutoCloseable {
         .orElse(null);
   }
 
-  static Address client() {
+  public static Address client() {
     return CLIENT;
   }
 
-  FileStatus draft() {
+  public FileStatus draft() {
     return draft(0);
   }
 
@@ -161,7 +163,7 @@ final class MasterWorld implements AutoCloseable {
   }
 
   /** A plain file with one chunk of 100 bytes. */
-  FileStatus published(String path, int replication) {
+  public FileStatus published(String path, int replication) {
     long fileId = draft(replication).fileId();
     long handle = lease(fileId, 0, 0).handle();
     servers.values().forEach(server -> server.grow(handle, 100));
@@ -170,7 +172,7 @@ final class MasterWorld implements AutoCloseable {
   }
 
   /** Where the first chunk of a file is. */
-  ChunkPlace place(FileStatus file) {
+  public ChunkPlace place(FileStatus file) {
     Answer answer = ask(id -> new GfsMessage.Locate(CLIENT, id, file.fileId(), 0, 1));
     return ((GfsMessage.Places) answer).chunks().get(0);
   }
@@ -188,15 +190,15 @@ final class MasterWorld implements AutoCloseable {
         .node;
   }
 
-  Lease lease(long fileId, int chunk, long failedVersion) {
+  public Lease lease(long fileId, int chunk, long failedVersion) {
     return ((Leased) ask(id -> new AskLease(CLIENT, id, fileId, chunk, failedVersion))).lease();
   }
 
-  Answer publish(long fileId, String path, long length) {
+  public Answer publish(long fileId, String path, long length) {
     return ask(id -> new Publish(CLIENT, id, fileId, path, length, false));
   }
 
-  void crashAndRestart(String node) {
+  public void crashAndRestart(String node) {
     sim.node(node).crash();
     sim.node(node).restart();
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.objects.ObjectClient;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.objects.ObjectStore;
@@ -66,7 +68,7 @@ class ReleaseWithoutObjectsTest {
     }
   }
 
-  private static final FileStatus ROOT = MasterState.EMPTY.names().status(NamespacePath.of("/"));
+  private static final FileStatus ROOT = Metadata.EMPTY.names().status(NamespacePath.of("/"));
 
   private final List<String> asked = new ArrayList<>();
   private final ObjectStore objects =

@@ -26,13 +26,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * A chunkserver without data, for tests of the master: it does what it is told, unless the test
  * says otherwise. Its replicas outlive a crash of its node.
  */
-final class ScriptedChunkServer {
+public final class ScriptedChunkServer {
 
   final String node;
   final String rack;
 
   /** Its disk. */
-  final TreeMap<Long, ReplicaReport> replicas = new TreeMap<>();
+  public final TreeMap<Long, ReplicaReport> replicas = new TreeMap<>();
 
   /** Leases that it still needs. */
   final TreeSet<Long> leases = new TreeSet<>();
@@ -46,7 +46,7 @@ final class ScriptedChunkServer {
   final List<Long> extended = new ArrayList<>();
 
   /** Orders that it does not hear. */
-  Predicate<ReplicaOrder> deaf = order -> false;
+  public Predicate<ReplicaOrder> deaf = order -> false;
 
   /** Orders that it cannot do. */
   Predicate<ReplicaOrder> failing = order -> false;

@@ -4,6 +4,19 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.gfs.common.FileRow;
+import dev.troupe.gfs.common.FolderRow;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.chunks.Servers;
+import dev.troupe.gfs.master.log.OperationLog;
+import dev.troupe.gfs.master.log.Standby;
+import dev.troupe.gfs.master.metadata.ChunkEntry;
+import dev.troupe.gfs.master.metadata.ChunkTable;
+import dev.troupe.gfs.master.metadata.GivenAnswers;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.Namespace;
+import dev.troupe.gfs.master.metadata.NamespaceEditor;
+import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.util.ArrayList;
@@ -44,7 +57,7 @@ final class MasterFigures {
       "troupe.masters { journal-plugin = troupe.journal, snapshot-plugin = troupe.snapshot-store }";
 
   /** What the first masters begin with; null when nodes are to read it from their checkpoint. */
-  private final AtomicReference<MasterState> built = new AtomicReference<>();
+  private final AtomicReference<Metadata> built = new AtomicReference<>();
 
   private int calls;
 
@@ -67,9 +80,9 @@ final class MasterFigures {
     GfsSettings settings = GfsSettings.of(ConfigFactory.load());
     List<String> nodes = IntStream.range(0, SERVERS).mapToObj(i -> "s" + i).toList();
     long empty = usedHeap();
-    MasterState state = state(files, nodes);
+    Metadata state = state(files, nodes);
     long durable = usedHeap() - empty;
-    MasterServers servers = locations(settings, state, nodes);
+    Servers servers = locations(settings, state, nodes);
     long all = usedHeap() - empty;
     say(
         "%,d files take %d bytes of heap each, of which their places on %d servers take %d",
@@ -86,7 +99,7 @@ final class MasterFigures {
   }
 
   /** Writes the rows that five events for each file would leave, in a quarter of their time. */
-  private static MasterState state(int files, List<String> nodes) {
+  private static Metadata state(int files, List<String> nodes) {
     Random random = new Random(1);
     NamespaceEditor edit = new NamespaceEditor(Namespace.EMPTY.tables());
     long base = 1_234_567_890L << 32;
@@ -103,8 +116,7 @@ final class MasterFigures {
                 edit.link(new Namespace.Entry(id, 0), folder.id(), "part-" + i + ".parquet"), 1);
         List<String> holders =
             random.ints(0, SERVERS).distinct().limit(3).mapToObj(nodes::get).toList();
-        edit.change(
-            tables -> ChunkTable.withNew(tables, new MasterChunk(id, id, 0, 1, 1), holders));
+        edit.change(tables -> ChunkTable.withNew(tables, new ChunkEntry(id, id, 0, 1, 1), holders));
       }
       edit.put(folder.grown(below, 32));
       edit.place(
@@ -112,17 +124,16 @@ final class MasterFigures {
           NamespacePath.of("/data/day-" + done / IN_A_FOLDER),
           0);
     }
-    return new MasterState(
-        edit.names(), MasterAnswers.EMPTY, TreePSet.empty(), base + files, base + files, true);
+    return new Metadata(
+        edit.names(), GivenAnswers.EMPTY, TreePSet.empty(), base + files, base + files, true);
   }
 
-  private static MasterServers locations(
-      GfsSettings settings, MasterState state, List<String> nodes) {
-    MasterServers servers = new MasterServers(settings);
+  private static Servers locations(GfsSettings settings, Metadata state, List<String> nodes) {
+    Servers servers = new Servers(settings);
     for (String node : nodes) {
       servers.admit(servers.create(new Address(node, "", 0, GfsActors.CHUNK_SERVER), 1, ""), 0);
     }
-    for (MasterChunk chunk : state.chunks().after(0)) {
+    for (ChunkEntry chunk : state.chunks().after(0)) {
       ReplicaReport replica = new ReplicaReport(chunk.handle(), 1, 32 << 20);
       state.holders().of(chunk).forEach(node -> servers.get(node).keep(replica));
     }
@@ -153,7 +164,7 @@ final class MasterFigures {
                     NodeClock.system(),
                     new Random(2),
                     status -> {},
-                    MasterPeers.UPGRADED,
+                    Peers.UPGRADED,
                     standby));
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsMessage.MasterAt;
+import dev.troupe.gfs.chunkserver.Input;
 import dev.troupe.gfs.disk.SimulatedFolder;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
@@ -206,8 +207,7 @@ final class GfsWorld implements AutoCloseable {
                   "chunkserver");
           context.watch(server);
           server.tell(
-              new ChunkServer.Received(
-                  new MasterAt(SimulatedNetwork.address(MASTER, GfsActors.MASTER))));
+              new Input.Received(new MasterAt(SimulatedNetwork.address(MASTER, GfsActors.MASTER))));
           return Behaviors.empty();
         });
   }

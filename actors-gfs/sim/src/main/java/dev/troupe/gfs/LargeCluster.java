@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Report;
 import dev.troupe.gfs.GfsMessage.ReportWanted;
+import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
@@ -137,7 +138,7 @@ public final class LargeCluster {
   }
 
   private Result run() {
-    MasterState state = layout.state();
+    Metadata state = layout.state();
     progress.accept("The master's tables are made, and it takes over.");
     sim.node("master", world -> master(world, state));
     int number = 0;
@@ -238,7 +239,7 @@ public final class LargeCluster {
     }
   }
 
-  private Behavior<?> master(SimNodeContext world, MasterState state) {
+  private Behavior<?> master(SimNodeContext world, Metadata state) {
     Network network =
         new Network() {
           @Override

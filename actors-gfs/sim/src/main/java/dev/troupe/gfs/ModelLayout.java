@@ -1,5 +1,11 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.common.FileRow;
+import dev.troupe.gfs.master.metadata.ChunkEntry;
+import dev.troupe.gfs.master.metadata.ChunkTable;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.NamespaceEditor;
+import dev.troupe.gfs.master.metadata.NamespacePath;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +27,7 @@ final class ModelLayout {
 
   private final int servers;
   private final int[][] distances;
-  private final MasterState empty;
+  private final Metadata empty;
 
   /**
    * @param servers a multiple of {@link #RACKS}
@@ -30,7 +36,7 @@ final class ModelLayout {
   ModelLayout(int servers, int chunks) {
     SplittableRandom random = new SplittableRandom(1);
     this.servers = servers;
-    this.empty = MasterState.begin(random);
+    this.empty = Metadata.begin(random);
     this.distances = new int[chunks / servers][REPLICAS];
     for (int[] row : distances) {
       int rack = 1 + random.nextInt(RACKS - 2);
@@ -81,7 +87,7 @@ final class ModelLayout {
   }
 
   /** The master's state, written as rows: the events would take three times as long. */
-  MasterState state() {
+  Metadata state() {
     String[] nodes = new String[servers];
     Arrays.setAll(nodes, ModelLayout::node);
     NamespaceEditor edit = new NamespaceEditor(empty.names().tables());
@@ -90,7 +96,7 @@ final class ModelLayout {
       long first = empty.nextHandle() + made;
       int count = Math.min(CHUNKS_IN_A_FILE, chunks() - made);
       for (int index = 0; index < count; index++) {
-        MasterChunk chunk = new MasterChunk(first + index, file, index, 1, 1);
+        ChunkEntry chunk = new ChunkEntry(first + index, file, index, 1, 1);
         List<String> holders =
             Arrays.stream(holders(chunk.handle())).mapToObj(at -> nodes[at]).toList();
         edit.change(tables -> ChunkTable.withNew(tables, chunk, holders));
@@ -103,7 +109,7 @@ final class ModelLayout {
           file, NamespacePath.of("/data/%s/part-%s".formatted(made / 100_000, made)), MILLIS);
     }
     long lastHandle = empty.nextHandle() + chunks() - 1;
-    return new MasterState(
+    return new Metadata(
         edit.names(), empty.answers(), TreePSet.empty(), file - 1, lastHandle, true);
   }
 }

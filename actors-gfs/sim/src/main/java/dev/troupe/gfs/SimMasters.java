@@ -1,5 +1,8 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import dev.troupe.testkit.sim.SimDisk;
@@ -49,8 +52,7 @@ final class SimMasters {
         context -> {
           GfsSettings settings = GfsSettings.of(context.getSystem().settings().config());
           Master.Setup setup =
-              new Master.Setup(
-                  settings, network, clock, random, status -> {}, MasterPeers.UPGRADED);
+              new Master.Setup(settings, network, clock, random, status -> {}, Peers.UPGRADED);
           return new SimMasters(context, setup, disk, seed).running();
         });
   }
@@ -58,7 +60,7 @@ final class SimMasters {
   private Behavior<Command> running() {
     masters++;
     ActorRef<MasterCommand> master =
-        context.spawn(MasterQueue.create(setup, standbys.get(masters % 2)), "master-" + masters);
+        context.spawn(BatchQueue.create(setup, standbys.get(masters % 2)), "master-" + masters);
     context.watchWith(master, Command.STOPPED);
     return Behaviors.receive(Command.class)
         .onMessageEquals(Command.TAKE_OVER, () -> stopping(master))

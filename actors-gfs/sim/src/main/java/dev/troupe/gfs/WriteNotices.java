@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.master.log.Standby;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;

@@ -381,20 +381,4 @@ class FoundCasesTest {
     assertThat(replicasOf("s1")).hasSize(chunks);
     assertThat(audit.<List<String>>ask(user -> SimUser.all(user, "/log"))).hasSize(4 * chunks);
   }
-
-  @Test
-  void aReplicaThatOnlyAHeartbeatHasNamedIsNoGoodOneOfANewChunk() {
-    Address address = ChunkServerSim.server("s1");
-    MasterServer server = new MasterServer(address, 1, "", new ReplicaTable());
-    MasterChunk chunk = new MasterChunk(7, 1, 0, 1, 0);
-
-    server.heard(
-        new Heartbeat(address, 1, 0, 1, 0, List.of(), List.of(), false, List.of(chunk.handle())),
-        0,
-        handle -> {});
-    assertThat(server.hasGood(chunk)).isFalse();
-
-    server.keep(new ReplicaReport(chunk.handle(), 1, 0));
-    assertThat(server.hasGood(chunk)).isTrue();
-  }
 }

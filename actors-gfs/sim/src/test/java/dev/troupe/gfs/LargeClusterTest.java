@@ -7,6 +7,11 @@ import dev.troupe.gfs.GfsMessage.Check;
 import dev.troupe.gfs.GfsMessage.Checked;
 import dev.troupe.gfs.LargeCluster.Result;
 import dev.troupe.gfs.LargeCluster.Size;
+import dev.troupe.gfs.master.FileCheck;
+import dev.troupe.gfs.master.chunks.Arrivals;
+import dev.troupe.gfs.master.chunks.Locations;
+import dev.troupe.gfs.master.chunks.Servers;
+import dev.troupe.gfs.master.metadata.Turn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,17 +25,15 @@ class LargeClusterTest {
   @Test
   void aCheckGoesOnInTheMiddleOfAFile() {
     GfsSettings settings = GfsSettings.of(ConfigFactory.load());
-    MasterServers none = new MasterServers(settings);
-    MasterLocations locations =
-        new MasterLocations(settings, none, new MasterArrivals(settings), 0);
-    MasterTurn turn =
-        new MasterTurn(new ModelLayout(10, 12_000).state(), Duration.ofHours(1).toNanos(), 0);
+    Servers none = new Servers(settings);
+    Locations locations = new Locations(settings, none, new Arrivals(settings), 0);
+    Turn turn = new Turn(new ModelLayout(10, 12_000).state(), Duration.ofHours(1).toNanos(), 0);
     List<FileHealth> found = new ArrayList<>();
     Checked last = new Checked(0, null, true, "", null);
     int begun = 0;
     while (last.more()) {
       Check ask = new Check(null, 1, "/data", last.after(), last.begun());
-      last = (Checked) new MasterCheck(turn, none, locations).answer(ask);
+      last = (Checked) new FileCheck(turn, none, locations).answer(ask);
       found.addAll(last.step().unhealthy());
       begun += last.begun() == null ? 0 : 1;
     }

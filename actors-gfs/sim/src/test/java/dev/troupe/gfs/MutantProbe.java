@@ -15,7 +15,7 @@ final class MutantProbe {
   public static void main(String[] args) {
     Probe.tests(
         "dev.troupe.gfs",
-        "(?!.*(ChunkServer|RareCases|FoundCases|CommittedLength|Snapshot|BadSector|DamagedReplica|LeavingServers|Leftovers|LateCopy|PowerFailure|JournalDamage|Rebalancing|Registration|RepeatedChange|LargeCluster|Scrubbing|SeveralDisks|Objects|ObjectListing)Test).*");
+        "(?!.*(ChunkServer|RareCases|GoodReplicas|FoundCases|CommittedLength|Snapshot|BadSector|DamagedReplica|LeavingServers|Leftovers|LateCopy|PowerFailure|JournalDamage|Rebalancing|Registration|RepeatedChange|LargeCluster|Scrubbing|SeveralDisks|Objects|ObjectListing)Test).*");
     GfsSimulation simulation = new GfsSimulation("./troupe sim gfs --seed {seed}");
     ObjectSimulation objects = new ObjectSimulation("./troupe sim gfs --objects --seed {seed}");
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {

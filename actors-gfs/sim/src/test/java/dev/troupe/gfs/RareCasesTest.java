@@ -8,8 +8,6 @@ import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.TakeVersion;
 import dev.troupe.gfs.disk.FoundReplica;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Rules whose breach random runs seldom show; {@link MutantProbe} runs these first. */
@@ -71,16 +69,5 @@ class RareCasesTest {
       assertThat(done.refusal()).isEqualTo(Refusal.FAILED);
       assertThat(done.text()).contains("the disk does not take the copy");
     }
-  }
-
-  @Test
-  void membersAreCutToTheShortestThatIsNotTorn() {
-    NewVersion next =
-        new NewVersion(new MasterChunk(HANDLE, 1, 0, 2, 1), List.of(), Set.of(), true);
-    next.members.put("n1", new NewVersion.Member(ChunkServerSim.server("n1"), 300, false));
-    next.members.put("n2", new NewVersion.Member(ChunkServerSim.server("n2"), 200, false));
-    next.members.put("n3", new NewVersion.Member(ChunkServerSim.server("n3"), 100, true));
-    assertThat(next.length()).isEqualTo(200);
-    assertThat(next.tooShort()).containsExactly("n3");
   }
 }

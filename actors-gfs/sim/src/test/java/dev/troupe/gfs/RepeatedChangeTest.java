@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.common.SharedName;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimSeeds;

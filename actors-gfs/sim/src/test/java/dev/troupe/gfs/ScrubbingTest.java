@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.disk.ChunkStore;
 import dev.troupe.gfs.disk.FoundReplica;
+import dev.troupe.gfs.disk.Piece;
 import dev.troupe.gfs.disk.SimulatedFolder;
 import dev.troupe.testkit.sim.SimNode;
 import java.io.IOException;
@@ -71,7 +72,8 @@ class ScrubbingTest {
       node.crash();
       new ChunkStore(new SimulatedFolder(node.files(), 0), true)
           .create(7, 1)
-          .append(PrimaryRules.zeros(2L * GfsLimits.PIECE + 1));
+          .append(
+              List.of(Piece.zeros(GfsLimits.PIECE), Piece.zeros(GfsLimits.PIECE), Piece.zeros(1)));
       node.files().rot(FoundReplica.data(7), 2 * GfsLimits.PIECE);
       node.restart();
       alone.tell("n1", new GfsMessage.MasterAt(alone.master));

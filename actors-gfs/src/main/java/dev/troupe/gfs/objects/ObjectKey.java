@@ -1,6 +1,6 @@
 package dev.troupe.gfs.objects;
 
-import dev.troupe.gfs.NamespacePathRules;
+import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.kryo.KryoMessage;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;

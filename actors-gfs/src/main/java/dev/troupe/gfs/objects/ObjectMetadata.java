@@ -1,7 +1,7 @@
 package dev.troupe.gfs.objects;
 
-import dev.troupe.gfs.Packer;
-import dev.troupe.gfs.Unpacker;
+import dev.troupe.gfs.common.Packer;
+import dev.troupe.gfs.common.Unpacker;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;

@@ -8,9 +8,9 @@ import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsMessage.NodeReachable;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Master;
-import dev.troupe.gfs.MasterPeers;
 import dev.troupe.gfs.MasterStatus;
-import dev.troupe.gfs.Standby;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
@@ -28,7 +28,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 
 /** Lets a node follow the master and run it when its turn comes, and knows where it is. */
-final class MasterHost implements MasterPeers {
+final class MasterHost implements Peers {
   private static final String STANDBY = "gfs-standby";
 
   /** Begins the role by which a voter tells how many files its heap holds. */

@@ -1,7 +1,7 @@
 package dev.troupe.gfs.cluster;
 
 import dev.troupe.cluster.Masters;
-import dev.troupe.gfs.MasterPeers;
+import dev.troupe.gfs.master.Peers;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
@@ -14,8 +14,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param plain the node's own network
  */
-record MasterRun(Masters.Run run, Network plain, MasterPeers peers)
-    implements Network, MasterPeers {
+record MasterRun(Masters.Run run, Network plain, Peers peers) implements Network, Peers {
   @Override
   public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
     return plain.register(actor, type, receiver);

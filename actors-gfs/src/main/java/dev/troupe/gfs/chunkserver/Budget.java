@@ -1,0 +1,28 @@
+package dev.troupe.gfs.chunkserver;
+
+/** The bytes that a chunkserver may hold in memory for all that is under way. */
+final class Budget {
+  private final long most;
+  private long used;
+
+  Budget(long most) {
+    this.most = most;
+  }
+
+  /** Takes so many bytes, if there are as many left. */
+  boolean take(long bytes) {
+    if (used + bytes > most) {
+      return false;
+    }
+    used += bytes;
+    return true;
+  }
+
+  void give(long bytes) {
+    used -= bytes;
+  }
+
+  long used() {
+    return used;
+  }
+}

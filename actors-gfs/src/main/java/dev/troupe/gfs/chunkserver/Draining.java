@@ -1,0 +1,43 @@
+package dev.troupe.gfs.chunkserver;
+
+import dev.troupe.gfs.ChunkServer.Command;
+import dev.troupe.gfs.ChunkServer.Drain;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.Behavior;
+
+/**
+ * The state of a chunkserver that is about to stop. It orders no new mutations and takes no new
+ * chunks, and finishes what is under way.
+ */
+final class Draining extends State {
+
+  Draining(State before) {
+    super(before);
+    world.draining = true;
+  }
+
+  @Override
+  String state() {
+    return "draining";
+  }
+
+  @Override
+  void tellMaster() {
+    duties.heartbeat();
+  }
+
+  @Override
+  Behavior<Command> drain(Drain drain) {
+    world.awaitingDrain.add(drain.replyTo());
+    return this;
+  }
+
+  @Override
+  Behavior<Command> tick() {
+    if (duties.isIdle()) {
+      world.awaitingDrain.forEach(asker -> asker.tell(Done.getInstance()));
+      world.awaitingDrain.clear();
+    }
+    return super.tick();
+  }
+}

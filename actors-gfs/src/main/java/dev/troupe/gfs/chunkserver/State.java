@@ -1,0 +1,164 @@
+package dev.troupe.gfs.chunkserver;
+
+import dev.troupe.gfs.ChunkServer.Command;
+import dev.troupe.gfs.ChunkServer.Drain;
+import dev.troupe.gfs.ChunkServerStatus;
+import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
+import dev.troupe.gfs.GfsMessage.MasterAt;
+import dev.troupe.gfs.GfsMessage.Registered;
+import dev.troupe.gfs.GfsMessage.ToChunkServer;
+import dev.troupe.gfs.GfsMessage.Unknown;
+import dev.troupe.gfs.chunkserver.Input.Continue;
+import dev.troupe.gfs.chunkserver.Input.Received;
+import dev.troupe.gfs.chunkserver.Input.Timer;
+import dev.troupe.net.Address;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * The base of a chunkserver's states: {@link Registering}, {@link Serving} and {@link Draining}.
+ * Each serves clients and other chunkservers, as far as leases allow.
+ */
+abstract class State extends AbstractBehavior<Command> {
+  final World world;
+  final Duties duties;
+  private final Ticker timer;
+  private final Consumer<ChunkServerStatus> watcher;
+  private long beatAt;
+
+  State(
+      ActorContext<Command> context,
+      World world,
+      Duties duties,
+      Ticker timer,
+      Consumer<ChunkServerStatus> watcher) {
+    super(context);
+    this.world = world;
+    this.duties = duties;
+    this.timer = timer;
+    this.watcher = watcher;
+  }
+
+  State(State before) {
+    this(before.getContext(), before.world, before.duties, before.timer, before.watcher);
+  }
+
+  /** Is in this state from now on, and lets the master know. */
+  final State begin() {
+    beat();
+    return this;
+  }
+
+  /** What people call it. */
+  abstract String state();
+
+  /** Says to the master what it has to hear regularly. */
+  abstract void tellMaster();
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Received.class, received -> awake(take(received.message())))
+        .onMessage(Continue.class, next -> awake(goOn(next)))
+        .onMessageEquals(Timer.TICK, this::onTick)
+        .onMessage(Drain.class, drain -> awake(drain(drain)))
+        .build();
+  }
+
+  /** Any message may have begun work that needs ticks. */
+  private Behavior<Command> awake(Behavior<Command> next) {
+    if (duties.needTicks()) {
+      timer.onWork();
+    }
+    return next;
+  }
+
+  private Behavior<Command> onTick() {
+    timer.onTick();
+    Behavior<Command> next = tick();
+    if (!duties.needTicks()) {
+      timer.restFor(world.settings.heartbeat().minusNanos(world.now() - beatAt));
+    }
+    return next;
+  }
+
+  private Behavior<Command> take(ToChunkServer message) {
+    if (message instanceof MasterAt found) {
+      if (found.master().equals(world.master)) {
+        return this;
+      }
+      world.master = found.master();
+      return new Registering(this).begin();
+    } else if (message instanceof Registered answer && isOurs(answer.master(), answer.life())) {
+      return registered();
+    } else if (message instanceof Unknown answer && answer.life() == world.life) {
+      if (answer.master().equals(world.master)) {
+        return unknown();
+      }
+      world.master = answer.master();
+      return new Registering(this).begin();
+    } else if (message instanceof HeartbeatSeen answer && isOurs(answer.master(), answer.life())) {
+      duties.seen(answer);
+      heartbeatAnswered();
+      return this;
+    }
+    duties.take(message);
+    return this;
+  }
+
+  /** A master that was replaced has nothing to say any more. */
+  private boolean isOurs(Address master, long life) {
+    return life == world.life && world.master != null && master.node().equals(world.master.node());
+  }
+
+  Behavior<Command> registered() {
+    return this;
+  }
+
+  /** The master does not know this life. */
+  Behavior<Command> unknown() {
+    return new Registering(this).begin();
+  }
+
+  void heartbeatAnswered() {}
+
+  private Behavior<Command> goOn(Continue next) {
+    next.with().run();
+    return this;
+  }
+
+  Behavior<Command> tick() {
+    duties.tick();
+    if (world.mustRegister) {
+      world.mustRegister = false;
+      return new Registering(this).begin();
+    }
+    if (world.now() - beatAt >= world.settings.heartbeat().toNanos()) {
+      beat();
+    }
+    return this;
+  }
+
+  private void beat() {
+    beatAt = world.now();
+    duties.measure();
+    if (world.folderUnreadable) {
+      // Silent, it is a node that is down to the master, which waits before it replaces replicas.
+      watcher.accept(duties.status(ChunkServerStatus.WITHOUT_FOLDER));
+      return;
+    }
+    duties.inspect();
+    if (world.master != null) {
+      tellMaster();
+    }
+    watcher.accept(duties.status(state()));
+  }
+
+  Behavior<Command> drain(Drain drain) {
+    world.awaitingDrain.add(drain.replyTo());
+    return new Draining(this).begin();
+  }
+}

@@ -1,0 +1,238 @@
+package dev.troupe.gfs.client;
+
+import dev.troupe.gfs.FileKind;
+import dev.troupe.gfs.GfsClient;
+import dev.troupe.gfs.GfsClient.Append;
+import dev.troupe.gfs.GfsClient.Ask;
+import dev.troupe.gfs.GfsClient.BeginWrite;
+import dev.troupe.gfs.GfsClient.Command;
+import dev.troupe.gfs.GfsClient.EndWrite;
+import dev.troupe.gfs.GfsClient.ForgetWrite;
+import dev.troupe.gfs.GfsClient.ReadPiece;
+import dev.troupe.gfs.GfsClient.Stop;
+import dev.troupe.gfs.GfsClient.WritePiece;
+import dev.troupe.gfs.GfsClientWorld;
+import dev.troupe.gfs.GfsMessage;
+import dev.troupe.gfs.GfsMessage.Answer;
+import dev.troupe.gfs.GfsMessage.MasterRequest;
+import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.client.Commands.AppendForCaller;
+import dev.troupe.gfs.client.Commands.AskForCaller;
+import dev.troupe.gfs.client.Commands.AskOwnReplica;
+import dev.troupe.gfs.client.Commands.BeginAppend;
+import dev.troupe.gfs.client.Commands.BeginDraft;
+import dev.troupe.gfs.client.Commands.ForgetPlace;
+import dev.troupe.gfs.client.Commands.Heard;
+import dev.troupe.gfs.client.Commands.Own;
+import dev.troupe.gfs.client.Commands.ReadForCaller;
+import dev.troupe.gfs.client.Commands.Truncate;
+import dev.troupe.net.Address;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.pattern.StatusReply;
+import org.apache.pekko.util.ByteString;
+
+/** Hands each command of a {@link GfsClient} to the part that reads, writes or asks the master. */
+@InternalApi
+public final class Dispatcher {
+
+  private final GfsClientWorld world;
+  private final Calls calls;
+  private final MasterCalls master;
+  private final ReadPieces reader;
+  private final WriteData data;
+  private final Runnable onEnd;
+  private final Map<Long, WriteSession> writes = new LinkedHashMap<>();
+  private final Map<String, RecordAppender> appenders = new LinkedHashMap<>();
+
+  public Dispatcher(
+      GfsClientWorld world,
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      Runnable onEnd) {
+    this.onEnd = onEnd;
+    this.world = world;
+    this.calls = new Calls(world, context, timers);
+    this.master = new MasterCalls(world, calls, context.getSelf());
+    this.reader = new ReadPieces(world, calls, master, new LocalReads(world, context));
+    this.data = new WriteData(world, calls);
+  }
+
+  public Receive<Command> receive() {
+    return ReceiveBuilder.<Command>create()
+        .onMessage(Heard.class, this::onHeard)
+        .onMessage(Own.class, this::onOwn)
+        .onMessage(AskForCaller.class, it -> onAsk(it.path(), it.request(), it.replyTo()))
+        .onMessage(ReadForCaller.class, it -> onRead(it.piece(), it.replyTo()))
+        .onMessage(ReadPiece.class, this::onReadPiece)
+        .onMessage(WritePiece.class, this::onWritePiece)
+        .onMessage(AppendForCaller.class, it -> onAppend(it.path(), it.record(), it.replyTo()))
+        .onMessage(Append.class, it -> onAppend(it.path(), it.record(), it.replyTo()::tell))
+        .onMessage(Ask.class, it -> onAsk(it.path(), it.request(), it.replyTo()::tell))
+        .onMessage(ForgetPlace.class, this::onForgetPlace)
+        .onMessage(AskOwnReplica.class, this::onAskOwnReplica)
+        .onMessage(BeginWrite.class, this::onBeginWrite)
+        .onMessage(BeginDraft.class, this::onBeginDraft)
+        .onMessage(BeginAppend.class, this::onBeginAppend)
+        .onMessage(Truncate.class, this::onTruncate)
+        .onMessage(EndWrite.class, this::onEndWrite)
+        .onMessage(ForgetWrite.class, this::onForgetWrite)
+        .onMessage(Stop.class, stop -> Behaviors.stopped())
+        .onSignal(PostStop.class, this::onPostStop)
+        .build();
+  }
+
+  private Behavior<Command> onHeard(Heard heard) {
+    if (heard.message() instanceof Answer answer) {
+      calls.hear(answer);
+    } else if (heard.message() instanceof GfsMessage.Answers bundle) {
+      master.takesBundles();
+      bundle.all().forEach(calls::hear);
+    } else if (heard.message() instanceof GfsMessage.Pushed pushed) {
+      data.pushed(pushed);
+    } else if (heard.message() instanceof GfsMessage.MasterAt at) {
+      master.found(at.master());
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onOwn(Own own) {
+    switch (own) {
+      case WAIT_OVER -> calls.waitOver();
+      case SEND -> master.sendWaiting();
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onAsk(
+      String path,
+      BiFunction<Address, Long, ? extends MasterRequest> request,
+      Consumer<StatusReply<Answer>> replyTo) {
+    master.ask(
+        path,
+        request,
+        answer -> {
+          if (answer instanceof GfsMessage.Places found && found.file().kind() == FileKind.PLAIN) {
+            reader.learn(found);
+          } else if (answer instanceof GfsMessage.ObjectFound object) {
+            reader.learn(new GfsMessage.Places(object.id(), object.file(), object.chunks()));
+          }
+          replyTo.accept(StatusReply.success(answer));
+        },
+        failure -> replyTo.accept(StatusReply.error(failure)));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onReadPiece(ReadPiece piece) {
+    ReadPlaces.Chunk chunk = new ReadPlaces.Chunk(piece.fileId(), piece.chunk());
+    return onRead(
+        new ReadPieces.Piece(piece.path(), chunk, piece.offset(), piece.most(), piece.whole()),
+        piece.replyTo()::tell);
+  }
+
+  private Behavior<Command> onRead(
+      ReadPieces.Piece piece, Consumer<StatusReply<GfsMessage.Bytes>> replyTo) {
+    if (piece.most() == 0) {
+      // The length as it is now: a replica that was left behind meanwhile has an old one.
+      reader.forget(piece.chunk());
+    }
+    reader.read(
+        piece,
+        bytes -> replyTo.accept(StatusReply.success(bytes)),
+        failure -> replyTo.accept(StatusReply.error(failure)));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onForgetPlace(ForgetPlace forget) {
+    reader.forget(forget.chunk());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onAskOwnReplica(AskOwnReplica ask) {
+    reader.askOwnReplica(
+        ask.place(), ask.length(), own -> ask.replyTo().accept(StatusReply.success(own)));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onBeginWrite(BeginWrite begin) {
+    WriteSession session =
+        new WriteSession(world, calls, master, data, begin.path(), begin.options());
+    writes.put(begin.session(), session);
+    session.begin();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onBeginDraft(BeginDraft begin) {
+    WriteSession session =
+        new WriteSession(world, calls, master, data, begin.path(), begin.options());
+    writes.put(begin.session(), session);
+    session.beginDraft();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onBeginAppend(BeginAppend begin) {
+    WriteSession session =
+        new WriteSession(world, calls, master, data, begin.path(), WriteOptions.replace());
+    writes.put(begin.session(), session);
+    session.reopen(begin.fileId());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onTruncate(Truncate truncate) {
+    new Truncation(master, truncate).begin();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onWritePiece(WritePiece piece) {
+    writes.get(piece.session()).add(piece.bytes(), piece.replyTo());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onEndWrite(EndWrite end) {
+    writes.get(end.session()).end(end.replyTo());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onForgetWrite(ForgetWrite forget) {
+    WriteSession session = writes.remove(forget.session());
+    if (session != null) {
+      session.close();
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onAppend(
+      String path, ByteString record, Consumer<StatusReply<Done>> replyTo) {
+    appenders
+        .computeIfAbsent(
+            path,
+            ignored ->
+                new RecordAppender(
+                    world, calls, master, data, reader, path, () -> appenders.remove(path)))
+        .append(record, replyTo);
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onPostStop(PostStop stop) {
+    try {
+      calls.close();
+      writes.values().forEach(WriteSession::close);
+      appenders.values().forEach(RecordAppender::close);
+      master.sendWaiting(); // Such as the drafts that have just been given up.
+    } finally {
+      onEnd.run();
+    }
+    return Behaviors.same();
+  }
+}

@@ -1,0 +1,162 @@
+package dev.troupe.gfs.master;
+
+import dev.troupe.gfs.GfsLimits;
+import dev.troupe.gfs.GfsMessage.AskLease;
+import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.common.FolderRow;
+import dev.troupe.gfs.common.RefusalTexts;
+import dev.troupe.gfs.master.chunks.Locations;
+import dev.troupe.gfs.master.chunks.Server;
+import dev.troupe.gfs.master.chunks.Servers;
+import dev.troupe.gfs.master.metadata.ChunkEntry;
+import dev.troupe.gfs.master.metadata.FileEntry;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.Namespace;
+import dev.troupe.gfs.master.metadata.SnapshotRules;
+import dev.troupe.gfs.master.metadata.TableSweep;
+import dev.troupe.gfs.master.metadata.Turn;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Tells a full GFS, whose writers fail at once, from one that will soon have room for them. */
+final class Capacity {
+  /** The time that a chunkserver needs to delete replicas, measure its disks and tell. */
+  private static final int HEARTBEATS = 3;
+
+  private static final int MOST_COUNTED = 1_000;
+
+  private record Sample(long nanos, long mostFree) {}
+
+  private final GfsSettings settings;
+  private final Servers servers;
+  private final Locations locations;
+  private final Deque<Sample> recent = new ArrayDeque<>();
+  private long usedBytes;
+
+  Capacity(GfsSettings settings, Servers servers, Locations locations) {
+    this.settings = settings;
+    this.servers = servers;
+    this.locations = locations;
+  }
+
+  /**
+   * @param freed whether chunks have just become garbage
+   */
+  void tick(Turn turn, boolean freed) {
+    long before = usedBytes;
+    usedBytes = servers.all().stream().mapToLong(server -> server.usedBytes).sum();
+    recent.removeIf(
+        old -> turn.nanos() - old.nanos() > HEARTBEATS * settings.heartbeat().toNanos());
+    recent.add(
+        new Sample(turn.nanos(), freed || usedBytes < before ? Long.MAX_VALUE : mostFree(turn)));
+  }
+
+  /** Empty if the writer has room, or should wait for it. */
+  Optional<Refused> refusal(Turn turn, AskLease ask, FileEntry file) {
+    long lately = recent.stream().mapToLong(Sample::mostFree).max().orElse(Long.MAX_VALUE);
+    if (lately >= file.chunkSize() || !needsRoom(turn, ask, file) || getsRoom(turn, file)) {
+      return Optional.empty();
+    }
+    String why = servers.whyNoRoom() + "; the nodes' status names the limit, and who uses the room";
+    return Optional.of(new Refused(ask.id(), Refusal.NO_ROOM, RefusalTexts.FULL + why));
+  }
+
+  /** Whether what is deleted will make room. Any replica that goes frees heap and inodes. */
+  private boolean getsRoom(Turn turn, FileEntry file) {
+    long deleted = deletedBytes(turn.state().names());
+    long needed = file.chunkSize() - deleted;
+    return mostFree(turn) >= file.chunkSize()
+        || locations.staying(turn).stream()
+            .filter(one -> one.freeBytes >= needed)
+            .anyMatch(one -> deleted > 0 || one.hasGarbage());
+  }
+
+  /** Makes a refusal of {@link HeapRoom} final, unless names are about to go. */
+  static Refused ofNames(Metadata state, Refused refused) {
+    Namespace names = state.names();
+    boolean frees =
+        (names.hidden().size() > 0 && HeapRoom.namesOfBackups(names) == 0)
+            || names.hasGarbage()
+            || unnamed(names).stream().anyMatch(file -> !file.isDraft());
+    return frees
+        ? refused
+        : new Refused(refused.id(), refused.why(), RefusalTexts.FULL + refused.text());
+  }
+
+  /**
+   * The holders that a writer leaves behind: it has failed, and they are full while others are not.
+   */
+  Set<String> fullHolders(AskLease ask, ChunkEntry chunk, FileEntry file) {
+    if (ask.failedVersion() == 0) {
+      return Set.of();
+    }
+    List<Server> holders = servers.withGood(chunk);
+    Set<String> full = new TreeSet<>();
+    holders.stream().filter(one -> isFull(one, file)).forEach(one -> full.add(one.node()));
+    return holders.stream().anyMatch(one -> one.freeBytes >= file.chunkSize()) ? full : Set.of();
+  }
+
+  private static boolean isFull(Server server, FileEntry file) {
+    return server.hasReported
+        && !server.measuring
+        && server.freeBytes < Math.min(GfsLimits.PIECE, file.chunkSize());
+  }
+
+  private boolean needsRoom(Turn turn, AskLease ask, FileEntry file) {
+    boolean last = ask.chunk() == file.chunks().size() - 1;
+    if (ask.chunk() >= file.chunks().size() || (last && SnapshotRules.needsCopy(file))) {
+      return true;
+    }
+    ChunkEntry chunk = turn.state().chunk(file.chunks().get(ask.chunk()));
+    return chunk.isNew()
+        || (ask.failedVersion() != 0
+            && servers.withGood(chunk).stream().anyMatch(one -> isFull(one, file)));
+  }
+
+  /** A chunkserver that starts or stops tells of no room, and may have much. */
+  private long mostFree(Turn turn) {
+    if (locations.awaitsReports(turn)) {
+      return Long.MAX_VALUE;
+    }
+    return locations.staying(turn).stream()
+        .mapToLong(
+            it ->
+                !it.hasReported || it.measuring || it.draining
+                    ? Long.MAX_VALUE
+                    : it.roomForChunks())
+        .max()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * The room that a chunkserver is likely to get back, since deleted files go early when it is
+   * full.
+   */
+  private long deletedBytes(Namespace names) {
+    long space = 0;
+    if (names.hidden().size() > 0) {
+      space += names.folder(FolderRow.HIDDEN).below().space();
+    }
+    if (names.hasGarbage()) {
+      return Long.MAX_VALUE;
+    }
+    for (FileEntry file : unnamed(names)) {
+      if (!file.isDraft()) {
+        // The master knows no length of what was still being written.
+        long length = file.length() > 0 ? file.length() : file.chunks().size() * file.chunkSize();
+        space += length * file.replication();
+      }
+    }
+    return space / settings.replication();
+  }
+
+  private static List<FileEntry> unnamed(Namespace names) {
+    return new TableSweep(MOST_COUNTED).next(names.unnamed());
+  }
+}

@@ -1,0 +1,153 @@
+package dev.troupe.gfs.master;
+
+import dev.troupe.gfs.ChunkPlace;
+import dev.troupe.gfs.FileKind;
+import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.GfsEvent;
+import dev.troupe.gfs.GfsMessage;
+import dev.troupe.gfs.GfsMessage.ObjectFound;
+import dev.troupe.gfs.GfsMessage.PutObject;
+import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.common.NamespacePathRules;
+import dev.troupe.gfs.master.chunks.Locations;
+import dev.troupe.gfs.master.chunks.Servers;
+import dev.troupe.gfs.master.metadata.Decision;
+import dev.troupe.gfs.master.metadata.FileEntry;
+import dev.troupe.gfs.master.metadata.FileRules;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.Namespace;
+import dev.troupe.gfs.master.metadata.NamespacePath;
+import dev.troupe.gfs.master.metadata.NamespaceRules;
+import dev.troupe.gfs.master.metadata.Reads;
+import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.objects.JoinRules;
+import dev.troupe.gfs.objects.ListRules;
+import dev.troupe.gfs.objects.ObjectException;
+import dev.troupe.gfs.objects.ObjectNames;
+import dev.troupe.gfs.objects.ObjectRules;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Turns the requests that {@link ObjectRules} allow into events and answers. */
+final class ObjectRequests {
+  private final GfsSettings settings;
+  private final Servers servers;
+  private final Locations locations;
+
+  ObjectRequests(GfsSettings settings, Servers servers, Locations locations) {
+    this.settings = settings;
+    this.servers = servers;
+    this.locations = locations;
+  }
+
+  Decision decide(Turn turn, GfsMessage.ObjectRequest request) {
+    ObjectNames names = new NamespaceObjects(turn.state().names());
+    try {
+      if (request instanceof GfsMessage.FindObject ask) {
+        return Decision.answer(find(turn, names, ask));
+      } else if (request instanceof GfsMessage.ListObjects ask) {
+        return Decision.answer(ListRules.list(names, ask.id(), ask.query()));
+      } else if (request instanceof PutObject ask) {
+        return put(turn, ask, ObjectRules.checkPut(names, ask));
+      } else if (request instanceof GfsMessage.DeleteObject ask) {
+        return new Decision(
+            ObjectRules.delete(names, ask.key(), ask.condition()), new GfsMessage.Done(ask.id()));
+      }
+      return setMetadata(turn.state().names(), (GfsMessage.SetMetadata) request);
+    } catch (ObjectException declined) {
+      return Decision.answer(
+          new GfsMessage.Declined(request.id(), declined.problem(), declined.getMessage()));
+    }
+  }
+
+  private ObjectFound find(Turn turn, ObjectNames names, GfsMessage.FindObject ask) {
+    long id = ObjectRules.existing(names, ask.key());
+    FileStatus file = names.status(id, ask.key().path());
+    List<ChunkPlace> places =
+        file.kind() == FileKind.PLAIN
+            ? PlaceLookup.firstPlaces(turn, servers, locations, id)
+            : List.of();
+    return new ObjectFound(ask.id(), file, names.metadata(id), places);
+  }
+
+  private Decision put(Turn turn, PutObject ask, List<FileStatus> sources) {
+    Decision made =
+        ask.key().isFolder()
+            ? makeFolder(turn, ask)
+            : ask.draftId() == 0 ? adopt(turn, ask, sources) : publish(turn, ask);
+    if (made.events().isEmpty()) {
+      return made;
+    }
+    List<GfsEvent> events = new ArrayList<>(made.events());
+    events.add(new GfsEvent.MetadataSet(ask.key().path(), ask.metadata()));
+    if (!ask.upload().isEmpty()) {
+      events.addAll(deleteUpload(turn.state(), ask));
+    }
+    return new Decision(events, made.answer());
+  }
+
+  private static Decision makeFolder(Turn turn, PutObject ask) {
+    GfsEvent made = new GfsEvent.FolderMade(ask.key().path());
+    FileStatus folder =
+        turn.state().after(made, turn.millis()).names().status(NamespacePath.of(ask.key().path()));
+    return new Decision(List.of(made), new GfsMessage.Status(ask.id(), folder));
+  }
+
+  private static Decision publish(Turn turn, PutObject ask) {
+    return FileRules.publish(
+        turn.state().names(),
+        new GfsMessage.Publish(
+            ask.replyTo(), ask.id(), ask.draftId(), ask.key().path(), ask.length(), true),
+        turn.millis());
+  }
+
+  /** Makes a file of the sources' chunks, which are sealed like those of any plain file. */
+  private Decision adopt(Turn turn, PutObject ask, List<FileStatus> sources) {
+    long id = turn.state().nextFileId();
+    long chunkSize =
+        sources.isEmpty() ? settings.chunkSize() : JoinRules.chunkSize(sources).orElseThrow();
+    long length = sources.stream().mapToLong(FileStatus::length).sum();
+    FileEntry draft =
+        FileEntry.created(
+            id, FileKind.PLAIN, null, chunkSize, settings.replication(), turn.millis());
+    String path = ask.key().path();
+    return new Decision(
+        List.of(
+            new GfsEvent.DraftOpened(id, chunkSize, settings.replication()),
+            new GfsEvent.Adopted(id, sources.stream().map(FileStatus::fileId).toList()),
+            new GfsEvent.Published(id, path, length)),
+        new GfsMessage.Status(
+            ask.id(), draft.published(NamespacePath.of(path), length, turn.millis()).status()));
+  }
+
+  /** The parts are taken apart later, since there may be thousands. */
+  private static List<GfsEvent> deleteUpload(Metadata state, PutObject ask) {
+    long id = state.nextFileId() + 1; // The object may take the next one.
+    GfsMessage.Delete delete = new GfsMessage.Delete(ask.replyTo(), ask.id(), ask.upload(), true);
+    return NamespaceRules.delete(state.names(), delete).events().isEmpty()
+        ? List.of()
+        : List.of(
+            new GfsEvent.Hidden(id, NamespacePathRules.normal(ask.upload())),
+            new GfsEvent.Expired(List.of(id), false));
+  }
+
+  private static Decision setMetadata(Namespace names, GfsMessage.SetMetadata ask) {
+    if (ask.metadata() != null) {
+      ObjectRules.checkMetadata(ask.metadata());
+    }
+    return Reads.cannotFind(names, ask.id(), ask.path())
+        .map(Decision::answer)
+        .orElseGet(
+            () -> Decision.done(ask.id(), new GfsEvent.MetadataSet(ask.path(), ask.metadata())));
+  }
+
+  /** Lets a deleted file's delay begin anew. That is logged, so the next master waits too. */
+  static void keep(Turn turn, GfsMessage.KeepFile ask) {
+    FileEntry file = turn.state().names().file(ask.fileId());
+    // A purge dates its files at 1, and spares no reader.
+    if (file != null && file.row().deletedMillis() > 1) {
+      turn.record(new GfsEvent.DraftDropped(file.id()));
+    }
+    turn.send(ask.replyTo(), new GfsMessage.Done(ask.id()));
+  }
+}

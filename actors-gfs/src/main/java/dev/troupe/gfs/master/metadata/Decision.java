@@ -1,0 +1,29 @@
+package dev.troupe.gfs.master.metadata;
+
+import dev.troupe.gfs.GfsEvent;
+import dev.troupe.gfs.GfsMessage;
+import dev.troupe.gfs.Refusal;
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A rule's result for one request: the events to log, and the answer.
+ *
+ * @param events for the operation log
+ * @param answer to the client, once they are durable
+ */
+@InternalApi
+public record Decision(List<GfsEvent> events, GfsMessage.Answer answer) {
+
+  public static Decision done(long id, GfsEvent... events) {
+    return new Decision(List.of(events), new GfsMessage.Done(id));
+  }
+
+  public static Decision answer(GfsMessage.Answer answer) {
+    return new Decision(List.of(), answer);
+  }
+
+  static Decision refused(long id, Refusal why, String text) {
+    return answer(new GfsMessage.Refused(id, why, text));
+  }
+}

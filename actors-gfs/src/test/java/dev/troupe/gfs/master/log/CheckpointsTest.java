@@ -1,0 +1,280 @@
+package dev.troupe.gfs.master.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.gfs.GfsEvent;
+import dev.troupe.gfs.GfsMessage;
+import dev.troupe.gfs.GfsMessage.Answer;
+import dev.troupe.gfs.GfsMessage.Delete;
+import dev.troupe.gfs.GfsMessage.Done;
+import dev.troupe.gfs.GfsMessage.MakeFolder;
+import dev.troupe.gfs.GfsMessage.MasterRequest;
+import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.GfsMessage.Undelete;
+import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.HeapRules;
+import dev.troupe.gfs.Master;
+import dev.troupe.gfs.MasterCommand;
+import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.metadata.Checkpoint;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.WholeCheckpoint;
+import dev.troupe.gfs.objects.Condition;
+import dev.troupe.gfs.objects.ObjectKey;
+import dev.troupe.gfs.objects.ObjectMetadata;
+import dev.troupe.net.Address;
+import dev.troupe.net.sim.SimulatedNetwork;
+import dev.troupe.testkit.sim.Sim;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.JournalProtocol.ReplayedMessage;
+import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshotResult;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the master writes before and after an upgrade, and what a start reads back (§2.6.3). */
+class CheckpointsTest {
+  private static final Address CLIENT = SimulatedNetwork.address("master", "client");
+  private static final GfsSettings SETTINGS =
+      GfsSettings.of(
+          ConfigFactory.parseString(
+                  "troupe.gfs.master { snapshot-events = 20, checkpoint-piece = 256, keep-deleted = 1h }")
+              .withFallback(ConfigFactory.load()));
+
+  private record Look(Consumer<OperationLog> question) {}
+
+  private final Sim sim = Sim.seeded(1);
+  private final TreeMap<Long, Answer> answers = new TreeMap<>();
+  private final List<Object> seen = new ArrayList<>();
+  private List<String> older = List.of("n2");
+  private boolean allSeen = true;
+  private List<String> withoutObjects = List.of("n3");
+  private long lastId;
+  private int folders;
+
+  private final Peers peers =
+      new Peers() {
+        @Override
+        public List<String> older() {
+          return older;
+        }
+
+        @Override
+        public List<String> withoutObjects(boolean onlySeen) {
+          return withoutObjects;
+        }
+
+        @Override
+        public boolean areUpgraded() {
+          return allSeen && older.isEmpty();
+        }
+      };
+
+  CheckpointsTest() {
+    sim.node(
+        "master",
+        world -> {
+          SimulatedNetwork network = new SimulatedNetwork(world);
+          world.network().register("client", one -> answers.put(((Answer) one).id(), (Answer) one));
+          return node(
+              Master.withOwnStandby(
+                  new Master.Setup(SETTINGS, network, network, world.random(), now -> {}, peers),
+                  Standby.create(SETTINGS, world.random())));
+        });
+  }
+
+  private Behavior<Object> node(Behavior<MasterCommand> behavior) {
+    return Behaviors.setup(
+        context -> {
+          ActorRef<MasterCommand> master = context.spawn(behavior, "master");
+          return Behaviors.receiveMessage(
+              message -> {
+                if (message instanceof MasterRequest request) {
+                  master.tell(new MasterCommand.Heard(request));
+                } else if (message instanceof Look look) {
+                  look.question().accept(new OperationLog(context));
+                } else {
+                  seen.add(message);
+                }
+                return Behaviors.same();
+              });
+        });
+  }
+
+  @AfterEach
+  void close() {
+    sim.close();
+  }
+
+  private Answer ask(LongFunction<MasterRequest> request) {
+    long id = ++lastId;
+    sim.node("master").tell(request.apply(id));
+    sim.runUntil("an answer", () -> answers.containsKey(id), Duration.ofSeconds(20));
+    return answers.get(id);
+  }
+
+  private Answer makeBucket(String path) {
+    return ask(
+        id ->
+            new GfsMessage.PutObject(
+                CLIENT,
+                id,
+                new ObjectKey(path, ""),
+                Condition.NONE,
+                ObjectMetadata.NONE.pack(),
+                0,
+                0,
+                List.of(),
+                ""));
+  }
+
+  @Test
+  void objectsWaitForAllVotersOnce() {
+    older = List.of();
+    sim.runFor(SETTINGS.master().missingAfter().plusSeconds(1));
+    assertThat(makeBucket("/b").toString()).contains("NOT_UPGRADED", "upgrade n3");
+    withoutObjects = List.of();
+    answers.remove(
+        lastId--); // The same request again: an older voter could not read a logged refusal.
+    assertThat(makeBucket("/b")).isInstanceOf(GfsMessage.Status.class);
+    withoutObjects = List.of("n3");
+    sim.node("master").crash();
+    sim.node("master").restart();
+    assertThat(makeBucket("/c")).isInstanceOf(GfsMessage.Status.class);
+  }
+
+  @Test
+  void aCheckpointWithoutTheTableOfMetadataOpens() {
+    Metadata state = Metadata.EMPTY.after(new GfsEvent.FolderMade("/a"), 1);
+    List<Checkpoint.Piece> pieces = new ArrayList<>();
+    Checkpoint.pieces(state, 256).forEachRemaining(pieces::add);
+    List<Integer> rows = Checkpoint.of(state, pieces.size()).rows().subList(0, 9);
+    Checkpoint old = new Checkpoint(pieces.size(), rows, List.of(), List.of(), 0, 0, List.of());
+    assertThat(old.state(pieces).names().folders()).isOne();
+  }
+
+  private void makeFolders(int count) {
+    for (int i = 0; i < count; i++) {
+      String path = "/many/" + Integer.toHexString(++folders * 1_000_003).repeat(20);
+      assertThat(ask(id -> new MakeFolder(CLIENT, id, path))).isInstanceOf(Done.class);
+    }
+  }
+
+  private List<Object> look(Consumer<OperationLog> question) {
+    seen.clear();
+    sim.node("master").tell(new Look(question));
+    sim.runFor(Duration.ofMillis(100));
+    return List.copyOf(seen);
+  }
+
+  /** Null if there is none. */
+  private Object snapshot(String id, long to) {
+    var found = ((LoadSnapshotResult) look(log -> log.load(id, 0, to)).get(0)).snapshot();
+    return found.isEmpty() ? null : found.get().snapshot();
+  }
+
+  private List<GfsEvent> events() {
+    return look(log -> log.replay(1)).stream()
+        .filter(ReplayedMessage.class::isInstance)
+        .map(one -> (GfsEvent.Batch) ((ReplayedMessage) one).persistent().payload())
+        .flatMap(batch -> batch.events().stream())
+        .toList();
+  }
+
+  private void restartAndFindAll() {
+    sim.node("master").crash();
+    sim.node("master").restart();
+    Answer sum = ask(id -> new GfsMessage.Summarize(CLIENT, id, "/many"));
+    assertThat(((GfsMessage.Summary) sum).content().folders()).isEqualTo(folders + 1);
+  }
+
+  @Test
+  void besideAnOldNodeOnlyWhatItReadsIsWritten() {
+    makeFolders(25);
+    ask(id -> new MakeFolder(CLIENT, id, "/a"));
+    assertThat(ask(id -> new Delete(CLIENT, id, "/a", false))).isInstanceOf(Done.class);
+    Refused refused = (Refused) ask(id -> new Undelete(CLIENT, id, "/a", 0, "/a"));
+    sim.runFor(Duration.ofSeconds(5));
+
+    assertThat(refused.why()).isEqualTo(Refusal.BAD_REQUEST);
+    assertThat(refused.text()).endsWith("upgrade n2");
+    assertThat(events())
+        .hasSizeLessThan(20)
+        .hasOnlyElementsOfTypes(
+            GfsEvent.FolderMade.class, GfsEvent.Deleted.class, GfsEvent.Answered.class);
+    assertThat(snapshot(OperationLog.EVENTS, Long.MAX_VALUE)).isInstanceOf(WholeCheckpoint.class);
+    assertThat(snapshot(OperationLog.PIECES, Long.MAX_VALUE)).isNull();
+    restartAndFindAll();
+  }
+
+  @Test
+  void aDeletionWaitsAWhileForTheNewsThatAllAreUpgraded() {
+    older = List.of();
+    allSeen = false;
+    ask(id -> new MakeFolder(CLIENT, id, "/a/b"));
+    assertThat(((Refused) ask(id -> new Delete(CLIENT, id, "/a/b", false))).why())
+        .isEqualTo(Refusal.NOT_YET);
+    sim.runFor(SETTINGS.master().startWait());
+    assertThat(ask(id -> new Delete(CLIENT, id, "/a/b", false))).isInstanceOf(Done.class);
+
+    allSeen = true;
+    ask(id -> new Delete(CLIENT, id, "/a", false));
+    allSeen = false;
+    sim.node("master").crash();
+    sim.node("master").restart();
+    assertThat(ask(id -> new Undelete(CLIENT, id, "/a", 0, "/a"))).isInstanceOf(Done.class);
+  }
+
+  @Test
+  void theMasterAnswersDuringACheckpointAndMayCrashInIt() {
+    makeFolders(79);
+    sim.runFor(Duration.ofSeconds(5));
+    older = List.of();
+    sim.node("master").disk().slow(Duration.ofMillis(20), Duration.ofMillis(20));
+    makeFolders(25);
+    assertThat(snapshot(OperationLog.PIECES, Long.MAX_VALUE)).isNotNull();
+    assertThat(snapshot(OperationLog.CHECKPOINTS, Long.MAX_VALUE)).isNull();
+    restartAndFindAll();
+
+    sim.node("master").disk().heal();
+    for (int round = 0; round < 3; round++) {
+      makeFolders(20);
+      sim.runFor(Duration.ofSeconds(5));
+    }
+    assertThat(snapshot(OperationLog.CHECKPOINTS, Long.MAX_VALUE)).isNotNull();
+    assertThat(events()).hasSizeLessThan(2 * 20);
+    assertThat(snapshot(OperationLog.PIECES, OperationLog.piece(160, 0) - 1)).isNull();
+    assertThat(snapshot(OperationLog.EVENTS, 159)).isNull();
+    restartAndFindAll();
+  }
+
+  @Test
+  void withoutItsCheckpointTheMasterDoesNotBeginWithFewerFiles() {
+    older = List.of();
+    makeFolders(25);
+    sim.runFor(Duration.ofSeconds(5));
+    look(log -> log.delete(OperationLog.CHECKPOINTS, 0, Long.MAX_VALUE));
+    sim.node("master").crash();
+    sim.node("master").restart();
+
+    sim.node("master").tell(new GfsMessage.Stat(CLIENT, -1, "/"));
+    sim.runFor(Duration.ofSeconds(3));
+    assertThat(answers).doesNotContainKey(-1L);
+  }
+
+  @Test
+  void theLimitFollowsTheHeap() {
+    assertThat(HeapRules.filesFor(128L << 20)).isEqualTo(50_000);
+    assertThat(HeapRules.filesFor(1L << 30) * (150L + 541)).isBetween(150L << 20, 180L << 20);
+    assertThat(HeapRules.filesFor(6L << 30)).isGreaterThan(2_100_000);
+  }
+}
