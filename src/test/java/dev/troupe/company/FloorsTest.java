@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -13,6 +14,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static dev.troupe.company.Floors.FLOORS;
+import static dev.troupe.company.Floors.IN_RAFT_SIM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -22,6 +25,9 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.troupe.company.Floors.Floor;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.RaftClock;
 import java.io.IOException;
@@ -33,6 +39,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
@@ -47,33 +54,6 @@ class FloorsTest {
           .withImportOption(place -> !place.contains("-tests.jar"))
           .importPackages("dev.troupe");
 
-  /** Simulations may share the package of what they play, and are known by their place. */
-  private static DescribedPredicate<JavaClass> inSimulationOf(String system) {
-    // The jar after `mvn package`, the folder of classes after `mvn test`.
-    Pattern place = Pattern.compile("/actors-" + system + "-sim-|[/-]" + system + "/sim/target/");
-    return describe(
-        "in the simulation of " + system,
-        type ->
-            type.getSource().stream().anyMatch(at -> place.matcher(at.getUri().toString()).find()));
-  }
-
-  private static final DescribedPredicate<JavaClass> IN_RAFT_SIM = inSimulationOf("raft");
-  private static final DescribedPredicate<JavaClass> IN_A_SIMULATION =
-      IN_RAFT_SIM
-          .or(inSimulationOf("raft-journal"))
-          .or(inSimulationOf("net"))
-          .or(inSimulationOf("2pc"))
-          .or(inSimulationOf("craq"))
-          .or(inSimulationOf("aurora"))
-          .or(inSimulationOf("vmft"))
-          .or(inSimulationOf("gfs"))
-          .or(inSimulationOf("frangipani"))
-          .or(inSimulationOf("zookeeper"))
-          .or(inSimulationOf("mapreduce"));
-
-  private static final DescribedPredicate<JavaClass> IN_THE_CLUSTER_KIT =
-      resideInAPackage("dev.troupe.cluster.testkit..");
-
   /** The edges at which time comes in. */
   private static final Class<?>[] CLOCKS = {RaftClock.class, NodeClock.class};
 
@@ -84,8 +64,13 @@ class FloorsTest {
   private static final DescribedPredicate<JavaClass> PLAYED =
       assignableTo(Behavior.class)
           .or(resideInAPackage("dev.troupe.raft"))
-          .or(resideInAPackage("dev.troupe.gfs"))
-          .or(resideInAPackage("dev.troupe.mapreduce"))
+          .or(
+              resideInAnyPackage(
+                  "dev.troupe.gfs", "dev.troupe.gfs.[master|chunkserver|client|common].."))
+          .or(
+              resideInAnyPackage(
+                  "dev.troupe.mapreduce",
+                  "dev.troupe.mapreduce.[registry|coordinator|worker|storage].."))
           .and(not(resideInAPackage("dev.troupe.testkit..")))
           .as("what simulations play");
 
@@ -96,166 +81,6 @@ class FloorsTest {
   /** Orders the calls of a reader between file threads and streams. */
   private static final DescribedPredicate<JavaClass> SHARED_WITH_A_READING_THREAD =
       simpleName("FileScan");
-
-  /**
-   * A module.
-   *
-   * @param users the modules that may know it
-   */
-  private record Floor(String name, DescribedPredicate<JavaClass> classes, String... users) {
-
-    static Floor of(String name, String... users) {
-      DescribedPredicate<JavaClass> inPackage = resideInAPackage("dev.troupe." + name + "..");
-      return new Floor(
-          name, inPackage.and(not(IN_A_SIMULATION)).and(not(IN_THE_CLUSTER_KIT)).as(name), users);
-    }
-
-    static Floor simulation(String name, String... users) {
-      return new Floor(name + "-sim", inSimulationOf(name), users);
-    }
-  }
-
-  /**
-   * Kryo, journal and testkit are the ground: none of them knows another, but that the testkit may
-   * use kryo, as its networks carry messages as bytes. A system knows the journal only by Pekko's
-   * interfaces, unless it keeps more than events there, as Raft does.
-   */
-  private static final List<Floor> FLOORS =
-      List.of(
-          Floor.of("app"),
-          new Floor("cluster-testkit", IN_THE_CLUSTER_KIT),
-          Floor.of(
-              "cluster",
-              "app",
-              "cluster-testkit",
-              "craq",
-              "aurora",
-              "vmft",
-              "tx",
-              "shards",
-              "zookeeper",
-              "gfs",
-              "mapreduce",
-              "frangipani"),
-          Floor.simulation("craq", "app"),
-          Floor.of("craq", "app", "craq-sim"),
-          Floor.simulation("aurora", "app"),
-          Floor.of("aurora", "app", "aurora-sim"),
-          Floor.simulation("vmft", "app"),
-          Floor.of("vmft", "app", "vmft-sim"),
-          Floor.simulation("zookeeper", "app"),
-          Floor.of("zookeeper", "app", "zookeeper-sim"),
-          Floor.simulation("frangipani", "app"),
-          Floor.of("frangipani", "app", "frangipani-sim"),
-          Floor.simulation("mapreduce", "app"),
-          Floor.simulation("gfs", "app"),
-          Floor.simulation("2pc", "app"),
-          Floor.of("tx", "app", "2pc-sim"),
-          Floor.of("shards", "app", "2pc-sim"),
-          Floor.simulation("raft-journal", "app", "frangipani-sim", "2pc-sim"),
-          Floor.simulation("raft", "app", "2pc-sim", "raft-journal-sim", "zookeeper-sim"),
-          Floor.of("replicated", "app", "cluster", "frangipani-sim", "tx", "raft-journal-sim"),
-          Floor.of("mapreduce", "app", "mapreduce-sim"),
-          Floor.of("gfs", "app", "gfs-sim", "mapreduce", "mapreduce-sim"),
-          Floor.of(
-              "raft",
-              "app",
-              "cluster",
-              "zookeeper",
-              "zookeeper-sim",
-              "shards",
-              "2pc-sim",
-              "raft-sim",
-              "replicated",
-              "raft-journal-sim"),
-          Floor.simulation(
-              "net",
-              "craq-sim",
-              "aurora-sim",
-              "vmft-sim",
-              "frangipani-sim",
-              "2pc-sim",
-              "gfs-sim",
-              "mapreduce-sim"),
-          Floor.of(
-              "net",
-              "app",
-              "raft",
-              "cluster",
-              "craq",
-              "aurora",
-              "vmft",
-              "craq-sim",
-              "aurora-sim",
-              "vmft-sim",
-              "zookeeper",
-              "zookeeper-sim",
-              "frangipani",
-              "frangipani-sim",
-              "tx",
-              "2pc-sim",
-              "net-sim",
-              "gfs",
-              "gfs-sim",
-              "mapreduce",
-              "mapreduce-sim"),
-          Floor.of(
-              "testkit",
-              "app",
-              "craq-sim",
-              "aurora-sim",
-              "vmft-sim",
-              "cluster-testkit",
-              "zookeeper-sim",
-              "frangipani-sim",
-              "2pc-sim",
-              "net-sim",
-              "raft-sim",
-              "raft-journal-sim",
-              "gfs-sim",
-              "mapreduce-sim"),
-          Floor.of(
-              "journal",
-              "app",
-              "cluster",
-              "craq",
-              "aurora",
-              "vmft",
-              "gfs",
-              "zookeeper",
-              "mapreduce",
-              "shards",
-              "frangipani",
-              "raft",
-              "replicated",
-              "raft-journal-sim"),
-          Floor.of(
-              "kryo",
-              "app",
-              "cluster",
-              "craq",
-              "aurora",
-              "vmft",
-              "craq-sim",
-              "aurora-sim",
-              "vmft-sim",
-              "zookeeper",
-              "zookeeper-sim",
-              "frangipani",
-              "frangipani-sim",
-              "tx",
-              "shards",
-              "2pc-sim",
-              "testkit",
-              "net",
-              "net-sim",
-              "raft",
-              "replicated",
-              "raft-journal-sim",
-              "gfs",
-              "gfs-sim",
-              "mapreduce",
-              "mapreduce-sim"));
 
   @Test
   void everyModuleStandsOnTheFloorsBelow() {
@@ -327,6 +152,79 @@ class FloorsTest {
         .dependOnClassesThat()
         .resideInAnyPackage("dev.troupe.raft.redis..", "io.netty..")
         .check(HOUSE);
+  }
+
+  @Test
+  void theRolesOfGfsSpeakOnlyByMessages() {
+    var master = role("gfs", "master", "Master|MasterState");
+    var chunkserver = role("gfs", "chunkserver", "ChunkServer");
+    var client = role("gfs", "client", "GfsClient|Gfs");
+    var roles = master.or(chunkserver).or(client);
+    keepApart(master, chunkserver.or(client));
+    keepApart(chunkserver, master.or(client));
+    keepApart(client, master.or(chunkserver));
+    keepApart(resideInAnyPackage("dev.troupe.gfs.common", "dev.troupe.gfs.disk"), roles);
+  }
+
+  /** The registry starts the coordinators, so it alone may know another role. */
+  @Test
+  void theRolesOfMapReduceSpeakOnlyByMessages() {
+    var registry = role("mapreduce", "registry", "JobRegistry|RegistryState");
+    var coordinator = resideInAPackage("dev.troupe.mapreduce.coordinator");
+    var worker = role("mapreduce", "worker", "Worker");
+    var entrance = named("dev.troupe.mapreduce.coordinator.(Coordinator|Setup|AttemptListener)");
+    keepApart(registry, worker.or(coordinator.and(not(entrance))));
+    keepApart(coordinator, registry.or(worker));
+    keepApart(worker, registry.or(coordinator));
+    keepApart(
+        resideInAnyPackage("dev.troupe.mapreduce.storage", "dev.troupe.mapreduce.task.."),
+        registry.or(coordinator).or(worker));
+  }
+
+  /** A role's package, with its released actor in the system's own package. */
+  private static DescribedPredicate<JavaClass> role(String system, String name, String released) {
+    String root = "dev.troupe." + system + ".";
+    return resideInAPackage(root + name + "..").or(named(root + "(" + released + ")"));
+  }
+
+  /** The classes with such a name, and those nested in them. */
+  private static DescribedPredicate<JavaClass> named(String pattern) {
+    Pattern name = Pattern.compile(pattern + "(\\$.*)?");
+    return describe(pattern, type -> name.matcher(type.getName()).matches());
+  }
+
+  private static void keepApart(
+      DescribedPredicate<JavaClass> these, DescribedPredicate<JavaClass> unknown) {
+    noClasses().that(these).should().dependOnClassesThat(unknown).check(HOUSE);
+  }
+
+  @Test
+  void packagesOfTheGfsMasterFormNoCycle() {
+    formNoCycle("dev.troupe.gfs.(master.*)");
+  }
+
+  @Test
+  void inputPackingAndTablesFormNoCycle() {
+    formNoCycle("dev.troupe.mapreduce.task.(input|packing|table|rows)");
+  }
+
+  /** The pattern's first group names the part to which a package belongs. */
+  private static void formNoCycle(String packages) {
+    Pattern pattern = Pattern.compile(packages);
+    SliceAssignment parts =
+        new SliceAssignment() {
+          @Override
+          public SliceIdentifier getIdentifierOf(JavaClass type) {
+            Matcher part = pattern.matcher(type.getPackageName());
+            return part.matches() ? SliceIdentifier.of(part.group(1)) : SliceIdentifier.ignore();
+          }
+
+          @Override
+          public String getDescription() {
+            return packages;
+          }
+        };
+    slices().assignedFrom(parts).should().beFreeOfCycles().check(HOUSE);
   }
 
   @Test
@@ -438,6 +336,17 @@ class FloorsTest {
         .dependOnClassesThat()
         .haveFullyQualifiedName("com.typesafe.config.Config")
         .check(HOUSE);
+  }
+
+  /** Else the rules on time and locks would say nothing about them. */
+  @Test
+  void thePartsOfEachRoleArePlayed() {
+    assertThat(HOUSE.that(PLAYED))
+        .extracting(JavaClass::getName)
+        .contains(
+            "dev.troupe.gfs.master.Desk",
+            "dev.troupe.gfs.master.chunks.Leases",
+            "dev.troupe.mapreduce.coordinator.Scheduler");
   }
 
   /** Else the rules above would say nothing about it. */
