@@ -248,7 +248,7 @@ class FloorsTest {
     List<Path> files = new ArrayList<>(List.of(top.resolve("troupe")));
     for (String part : List.of("node", "ops", "metrics")) {
       try (Stream<Path> list =
-          Files.list(top.resolve("cluster-app/src/main/java/dev/troupe/app/" + part))) {
+          Files.walk(top.resolve("cluster-app/src/main/java/dev/troupe/app/" + part))) {
         list.filter(Files::isRegularFile).forEach(files::add);
       }
     }
@@ -263,10 +263,13 @@ class FloorsTest {
     }
   }
 
-  /** The services import {@code node}, which finds them by the ServiceLoader. */
+  /**
+   * The services import {@code node}, which finds them by the ServiceLoader. A system's commands
+   * stand above its service.
+   */
   @Test
   void packagesOfTheAppFormNoCycle() {
-    slices().matching("dev.troupe.app.(*)..").should().beFreeOfCycles().check(HOUSE);
+    formNoCycle("dev.troupe.app.(\\w+\\.cli|\\w+).*");
   }
 
   @Test

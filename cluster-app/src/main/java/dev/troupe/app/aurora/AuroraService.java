@@ -33,8 +33,8 @@ import org.apache.pekko.annotation.InternalApi;
       @ServiceSpec.Port(name = "sql", number = 17410, section = PortSettings.SECTION),
       @ServiceSpec.Port(name = "hrana", number = 17411, section = PortSettings.SECTION)
     },
-    commands = "dev.troupe.app.cli.SqlCommand",
-    simulations = "dev.troupe.app.cli.SimAuroraCommand",
+    commands = "dev.troupe.app.aurora.cli.SqlCommand",
+    simulations = "dev.troupe.app.aurora.cli.SimAuroraCommand",
     backup =
         @ServiceSpec.Backup(
             by = "dev.troupe.app.backup.DatabaseBackup",

@@ -13,6 +13,7 @@ import dev.troupe.app.backup.Selection;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.options.StoreOptions;
 import dev.troupe.raft.kv.BackupFile.Header;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -10,6 +10,7 @@ import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeLauncher;
+import dev.troupe.app.options.ClusterOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

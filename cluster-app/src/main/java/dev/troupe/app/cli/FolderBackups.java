@@ -15,6 +15,7 @@ import dev.troupe.app.backup.Outcome;
 import dev.troupe.app.backup.Selection;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.users.UsersClient;
+import dev.troupe.app.zookeeper.cli.ZkCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,7 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.options.ClusterOptions;
 import dev.troupe.app.setup.ClusterFolders;
 import dev.troupe.app.setup.ClusterPlan;
 import java.io.IOException;

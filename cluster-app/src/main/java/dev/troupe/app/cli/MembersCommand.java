@@ -16,6 +16,7 @@ import dev.troupe.app.ops.MembersClient;
 import dev.troupe.app.ops.MembersTable;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.StatusClient;
+import dev.troupe.app.options.LocalOptions;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;

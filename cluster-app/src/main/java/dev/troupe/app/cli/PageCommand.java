@@ -7,6 +7,7 @@ import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.StatusClient;
+import dev.troupe.app.options.LocalOptions;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

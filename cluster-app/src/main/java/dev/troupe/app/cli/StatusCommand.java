@@ -4,6 +4,8 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.StatusTable;
+import dev.troupe.app.options.ClusterOptions;
+import dev.troupe.app.options.LocalOptions;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;

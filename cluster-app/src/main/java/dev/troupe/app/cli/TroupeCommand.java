@@ -2,6 +2,8 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.gfs.cli.GfsCommand;
+import dev.troupe.app.mapreduce.cli.MrCommand;
 import dev.troupe.app.ops.ServiceSpecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,6 +7,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.TextTable;
+import dev.troupe.app.options.LocalOptions;
 import dev.troupe.app.users.Credential;
 import dev.troupe.app.users.SshKeys;
 import dev.troupe.app.users.UserChange;

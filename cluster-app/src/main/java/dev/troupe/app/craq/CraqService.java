@@ -25,8 +25,8 @@ import org.apache.pekko.annotation.InternalApi;
     settings = "craq",
     ports =
         @ServiceSpec.Port(name = "memcached", number = 7419, section = MemcachedSettings.SECTION),
-    commands = "dev.troupe.app.cli.ChainsCommand",
-    simulations = "dev.troupe.app.cli.SimCraqCommand",
+    commands = "dev.troupe.app.craq.cli.ChainsCommand",
+    simulations = "dev.troupe.app.craq.cli.SimCraqCommand",
     backup =
         @ServiceSpec.Backup(
             by = "dev.troupe.app.backup.ItemBackup",

@@ -35,8 +35,8 @@ import java.util.function.Consumer;
     settings = "frangipani",
     rights = ServiceSpec.Rights.FOLDERS,
     ports = @ServiceSpec.Port(name = "sftp", number = 7414, section = "troupe.frangipani.sftp"),
-    commands = "dev.troupe.app.cli.FsCommand",
-    simulations = "dev.troupe.app.cli.SimFrangipaniCommand",
+    commands = "dev.troupe.app.frangipani.cli.FsCommand",
+    simulations = "dev.troupe.app.frangipani.cli.SimFrangipaniCommand",
     backup =
         @ServiceSpec.Backup(
             by = "dev.troupe.app.backup.FrangipaniBackup",

@@ -37,8 +37,11 @@ import java.util.stream.Stream;
     settings = {"gfs", "webhdfs"},
     rights = ServiceSpec.Rights.FOLDERS,
     ports = @ServiceSpec.Port(name = "webhdfs", number = 7418, section = WebHdfsSettings.SECTION),
-    commands = "dev.troupe.app.cli.GfsCommand$All",
-    simulations = {"dev.troupe.app.cli.SimGfsCommand", "dev.troupe.app.cli.SimSingletonCommand"},
+    commands = "dev.troupe.app.gfs.cli.GfsCommand$All",
+    simulations = {
+      "dev.troupe.app.gfs.cli.SimGfsCommand",
+      "dev.troupe.app.gfs.cli.SimSingletonCommand"
+    },
     backup =
         @ServiceSpec.Backup(by = "dev.troupe.app.backup.GfsBackup", file = "gfs", things = "files"))
 public final class GfsService implements DeclaredService {

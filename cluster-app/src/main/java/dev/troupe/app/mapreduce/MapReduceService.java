@@ -27,8 +27,8 @@ import java.util.Optional;
     processorsSetting = "troupe.mapreduce.slots",
     settings = "mapreduce",
     rights = ServiceSpec.Rights.READ,
-    commands = "dev.troupe.app.cli.MrCommand$All",
-    simulations = "dev.troupe.app.cli.SimMapReduceCommand",
+    commands = "dev.troupe.app.mapreduce.cli.MrCommand$All",
+    simulations = "dev.troupe.app.mapreduce.cli.SimMapReduceCommand",
     withoutBackup = "its jobs and their history are in no backup; their output is in gfs")
 public final class MapReduceService implements DeclaredService {
 

@@ -35,8 +35,8 @@ import org.apache.pekko.annotation.InternalApi;
       @ServiceSpec.Port(name = "redis", number = 7410, section = "troupe.redis"),
       @ServiceSpec.Port(name = "slots", number = 7416, section = "troupe.redis")
     },
-    commands = {"dev.troupe.app.cli.KvCommand", "dev.troupe.app.cli.ShardsCommand"},
-    simulations = "dev.troupe.app.cli.SimRaftCommand",
+    commands = {"dev.troupe.app.kv.cli.KvCommand", "dev.troupe.app.kv.cli.ShardsCommand"},
+    simulations = "dev.troupe.app.kv.cli.SimRaftCommand",
     backup =
         @ServiceSpec.Backup(
             by = "dev.troupe.app.backup.KeyBackup",

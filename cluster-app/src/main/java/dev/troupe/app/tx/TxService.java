@@ -18,8 +18,8 @@ import org.apache.pekko.annotation.InternalApi;
     needs = GfsNode.ROLE,
     settings = "tx",
     rights = ServiceSpec.Rights.NONE,
-    commands = "dev.troupe.app.cli.TxCommand",
-    simulations = "dev.troupe.app.cli.SimTxCommand",
+    commands = "dev.troupe.app.tx.cli.TxCommand",
+    simulations = "dev.troupe.app.tx.cli.SimTxCommand",
     withoutBackup = "the coordinator's decisions are in no backup")
 public final class TxService implements DeclaredService {
   static final String ROLE = "tx";

@@ -31,8 +31,8 @@ import org.apache.pekko.annotation.InternalApi;
     javaOptions = {HugeMethods.COMPILE, HugeMethods.METASPACE},
     portOffsetSetting = "troupe.vm.gateway.port-offset",
     settings = {"vmft", "troupe-vm-wasm.conf"},
-    commands = "dev.troupe.app.cli.VmCommand",
-    simulations = "dev.troupe.app.cli.SimVmCommand",
+    commands = "dev.troupe.app.vm.cli.VmCommand",
+    simulations = "dev.troupe.app.vm.cli.SimVmCommand",
     withoutBackup = "its guests are in no backup")
 public final class VmService implements DeclaredService {
   static final int HEAP_MEGABYTES = 768;

@@ -17,8 +17,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
     ownGroup = true,
     settings = "zookeeper",
     ports = @ServiceSpec.Port(name = "zookeeper", number = 7415, section = "troupe.zookeeper"),
-    commands = "dev.troupe.app.cli.ZkCommand",
-    simulations = "dev.troupe.app.cli.SimZooKeeperCommand",
+    commands = "dev.troupe.app.zookeeper.cli.ZkCommand",
+    simulations = "dev.troupe.app.zookeeper.cli.SimZooKeeperCommand",
     backup =
         @ServiceSpec.Backup(
             by = "dev.troupe.app.backup.TreeBackup",

@@ -8,6 +8,7 @@ import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
+import dev.troupe.app.options.ClusterOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.cli.ZkStreams;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.StatusClient;
+import dev.troupe.app.zookeeper.cli.ZkStreams;
 import dev.troupe.zookeeper.AclRules;
 import dev.troupe.zookeeper.client.ClientSettings;
 import dev.troupe.zookeeper.client.ZooKeeperClient;

@@ -1,0 +1,158 @@
+package dev.troupe.app.files;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.gfs.Progress;
+import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.TextTable;
+import dev.troupe.app.options.LocalOptions;
+import dev.troupe.app.options.SourcesAndTarget;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.annotation.InternalApi;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** Each command below {@code gfs} and {@code fs} connects, works, disconnects and prints. */
+@InternalApi
+public abstract class FileCommand implements Callable<Integer> {
+  /** {@code gfs} or {@code fs}. */
+  public abstract static class Group implements Runnable {
+    @Spec private CommandSpec spec;
+    @Mixin public final LocalOptions cluster = new LocalOptions();
+
+    @Option(
+        names = "--json",
+        scope = ScopeType.INHERIT,
+        description = "Print one JSON object and nothing else.")
+    public boolean json;
+
+    public abstract RemoteFiles connect();
+
+    /** For a command that changes nothing. */
+    public RemoteFiles connectToRead() {
+      return connect();
+    }
+
+    /** Gives shared commands the options that only this system has. */
+    public static void addOptions(CommandSpec group, Object options, String... commands) {
+      for (String name : commands) {
+        if (group.subcommands().containsKey(name)) {
+          CommandSpec command = group.subcommands().get(name).getCommandSpec();
+          CommandSpec.forAnnotatedObject(options).options().forEach(command::addOption);
+        }
+      }
+    }
+
+    @Override
+    public void run() {
+      throw new ParameterException(
+          spec.commandLine(), "Missing command after `" + spec.name() + "`.");
+    }
+  }
+
+  @Spec CommandSpec spec;
+
+  /** {@code --json} prints this when the changes are durable. */
+  public final ObjectNode result = Json.MAPPER.createObjectNode();
+
+  public int status = ExitCode.OK;
+
+  public abstract void work(RemoteFiles files) throws IOException;
+
+  boolean onlyReads() {
+    return false;
+  }
+
+  @Override
+  public final Integer call() throws Exception {
+    RemoteFiles files = onlyReads() ? group(spec).connectToRead() : group(spec).connect();
+    try (files) {
+      work(files);
+    } catch (IOException | RuntimeException e) {
+      return files.explain(e);
+    }
+    if (json() && !result.isEmpty()) {
+      spec.commandLine().getOut().println(TextTable.encodable(result.toPrettyString()));
+    }
+    spec.commandLine().getOut().flush();
+    return status;
+  }
+
+  private static Group group(CommandSpec command) {
+    return command.userObject() instanceof Group group ? group : group(command.parent());
+  }
+
+  public boolean json() {
+    return group(spec).json;
+  }
+
+  /** Prints a line for people, which {@code --json} leaves out. */
+  public void say(String format, Object... values) {
+    if (!json()) {
+      spec.commandLine()
+          .getOut()
+          .println(TextTable.encodable(String.format(Locale.ROOT, format, values)));
+    }
+  }
+
+  public PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  public void summarize(Progress progress) {
+    result
+        .put("bytes", progress.bytes())
+        .put("seconds", Math.round(progress.seconds() * 1000) / 1000.0);
+  }
+
+  public static List<String> expand(RemoteFiles files, List<String> patterns) throws IOException {
+    List<String> paths = new ArrayList<>();
+    for (String pattern : patterns) {
+      paths.addAll(files.matching(pattern, false));
+    }
+    return paths;
+  }
+
+  /** Returns all paths but the last, which is the target. */
+  public List<String> sources(RemoteFiles files, List<String> paths) {
+    SourcesAndTarget.check(spec, paths);
+    if (files.isStrict() && paths.contains("")) { // an unset variable must not mean "here"
+      throw CommandFailure.usage("a path is empty");
+    }
+    return paths.subList(0, paths.size() - 1);
+  }
+
+  /** Maps each source to its new path. */
+  public static UnaryOperator<String> destinations(String target, boolean intoFolder, int sources) {
+    if (sources > 1 && !intoFolder) {
+      throw CommandFailure.usage(
+          target
+              + " is no folder that could take several files; name a folder as the target, or give one source");
+    }
+    return source -> intoFolder ? inside(target, source) : target;
+  }
+
+  static String inside(String folder, String source) {
+    return isNameless(source) ? folder : folder.replaceAll("/+$", "") + "/" + name(source);
+  }
+
+  static boolean isNameless(String path) {
+    return List.of("", ".", "..").contains(name(path));
+  }
+
+  public static String name(String path) {
+    String bare = path.replaceAll("/+$", "");
+    return bare.substring(bare.lastIndexOf('/') + 1);
+  }
+}

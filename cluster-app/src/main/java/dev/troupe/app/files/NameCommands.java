@@ -1,0 +1,199 @@
+package dev.troupe.app.files;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.options.Counting;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.annotation.InternalApi;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands of {@code gfs} and {@code fs} that look at names, or change them. */
+@InternalApi
+public final class NameCommands {
+  public static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
+
+  private NameCommands() {}
+
+  @Command(name = "ls", description = "Lists folders and files.")
+  public static final class Ls extends FileCommand {
+    @Parameters(
+        paramLabel = "PATH",
+        arity = "0..*",
+        description = "Folders, or files (default: /).")
+    private List<String> paths = List.of("/");
+
+    @Option(
+        names = {"-r", "-R", "--recursive"},
+        description = "Include folders and their contents.")
+    private boolean recursive;
+
+    private final ArrayNode entries = result.putArray("files");
+
+    @Override
+    boolean onlyReads() {
+      return true;
+    }
+
+    @Override
+    public void work(RemoteFiles files) throws IOException {
+      for (String path : expand(files, paths)) {
+        files.list(path, entry -> show(files, entry));
+      }
+    }
+
+    private void show(RemoteFiles files, ObjectNode entry) throws IOException {
+      if (json()) {
+        entries.add(entry);
+      }
+      String path = entry.path("path").asText();
+      String modified = MINUTE.format(Instant.parse(entry.path("modified").asText()));
+      say(
+          "%s %,15d  %s  %s%s",
+          files.firstColumns(entry),
+          entry.path("length").asLong(),
+          modified,
+          path,
+          entry.has("target") ? " -> " + entry.path("target").asText() : "");
+      if (recursive && RemoteFiles.isFolder(entry)) {
+        files.list(path, child -> show(files, child));
+      }
+    }
+  }
+
+  @Command(name = "stat", description = "Shows the details of files and folders.")
+  public static final class Stat extends FileCommand {
+    @Parameters(paramLabel = "PATH", arity = "1..*", description = "Files or folders.")
+    private List<String> paths;
+
+    @Override
+    boolean onlyReads() {
+      return true;
+    }
+
+    @Override
+    public void work(RemoteFiles files) throws IOException {
+      for (String path : expand(files, paths)) {
+        ObjectNode entry = files.stat(path);
+        result.withArray("files").add(entry);
+        entry.properties().forEach(it -> say("%-12s %s", it.getKey(), it.getValue().asText()));
+        say("");
+      }
+    }
+  }
+
+  @Command(name = "mkdir", description = "Makes folders and their missing parents.")
+  public static final class Mkdir extends FileCommand {
+    @Parameters(paramLabel = "PATH", arity = "1..*", description = "The folders.")
+    private List<String> paths;
+
+    @Option(
+        names = {"-p", "--parents"},
+        description = "Accepted out of habit: parents are always made.")
+    boolean parents;
+
+    @Override
+    public void work(RemoteFiles files) throws IOException {
+      for (String path : paths) {
+        files.makeFolder(path);
+        result.withArray("made").add(path);
+      }
+    }
+  }
+
+  @Command(name = "rm", description = "Deletes files, and with -r folders.")
+  public static final class Rm extends FileCommand {
+    @Parameters(paramLabel = "PATH", arity = "1..*", description = "Files or folders to delete.")
+    private List<String> paths;
+
+    @Option(
+        names = {"-r", "-R", "--recursive"},
+        description = "Include folders and their contents.")
+    private boolean recursive;
+
+    @Option(
+        names = {"-f", "--force"},
+        description = "Ignore missing paths.")
+    private boolean force;
+
+    private final ArrayNode deleted = result.putArray("deleted");
+
+    @Override
+    public void work(RemoteFiles files) throws IOException {
+      try (Counting progress = new Counting(err(), "deleted")) {
+        List<String> checked = new ArrayList<>();
+        for (String pattern : paths) {
+          for (String path : files.matching(pattern, force)) {
+            check(files, path);
+            checked.add(path);
+            if (!files.isStrict()) {
+              delete(files, checked, progress);
+            }
+          }
+        }
+        delete(files, checked, progress);
+      }
+    }
+
+    private void check(RemoteFiles files, String path) throws IOException {
+      if (files.isStrict() && isNameless(path)) {
+        throw CommandFailure.usage(path + ": the root, '.' and '..' cannot be deleted");
+      } else if (!recursive && files.isFolder(path, NOFOLLOW_LINKS)) {
+        throw needsRecursive(path);
+      }
+    }
+
+    public static CommandFailure needsRecursive(String folder) {
+      return CommandFailure.usage(folder + " is a folder: -r deletes it with all that is in it");
+    }
+
+    private void delete(RemoteFiles files, List<String> checked, Counting progress)
+        throws IOException {
+      for (String path : checked) {
+        files.delete(path, recursive, progress);
+        deleted.add(path);
+      }
+      checked.clear();
+    }
+  }
+
+  @Command(name = "mv", description = "Renames a file or folder, or moves several into a folder.")
+  public static final class Mv extends FileCommand {
+    @Parameters(
+        paramLabel = "PATH",
+        arity = "1..*",
+        description = "Files or folders to move; the last one is the new path, or a folder.")
+    private List<String> paths;
+
+    @Option(
+        names = {"-f", "--force"},
+        description = "Replace an existing file at the new path.")
+    private boolean force;
+
+    @Override
+    public void work(RemoteFiles files) throws IOException {
+      List<String> sources = expand(files, sources(files, paths));
+      String target = paths.get(paths.size() - 1);
+      boolean intoFolder = (files.isStrict() && target.endsWith("/")) || files.isFolder(target);
+      UnaryOperator<String> to = destinations(target, intoFolder, sources.size());
+      if (files.isStrict() && sources.stream().map(to).distinct().count() < sources.size()) {
+        throw CommandFailure.usage("two sources would have the same name in " + target);
+      }
+      ObjectNode moved = result.putObject("moved");
+      for (String source : sources) {
+        moved.put(source, files.rename(source, to.apply(source), force));
+      }
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The commands that GFS and Frangipani share, over {@code RemoteFiles}. */
+package dev.troupe.app.files;

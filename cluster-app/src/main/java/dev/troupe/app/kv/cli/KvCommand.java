@@ -1,0 +1,59 @@
+package dev.troupe.app.kv.cli;
+
+import dev.troupe.app.options.StoreOptions;
+import org.apache.pekko.annotation.InternalApi;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The store's commands. */
+@Command(
+    name = "kv",
+    description = {
+      "Reads and writes keys in the replicated store.",
+      "Each write runs exactly once."
+    },
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {
+      "",
+      "Options may stand before or after COMMAND.",
+      "Put a key or value that begins with '-' after '--': kv put key -- -x"
+    },
+    subcommands = {
+      KvCommands.Get.class,
+      KvCommands.Put.class,
+      KvCommands.Del.class,
+      KvCommands.Append.class,
+      KvCommands.Incr.class,
+      KvCommands.Cas.class,
+      KvCommands.Keys.class,
+      KvCommands.Ttl.class,
+    })
+@InternalApi
+public final class KvCommand implements Runnable {
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private final StoreOptions options;
+
+  KvCommand() {
+    this(new StoreOptions());
+  }
+
+  public KvCommand(StoreOptions options) {
+    this.options = options;
+  }
+
+  StoreOptions options() {
+    return options;
+  }
+
+  @Override
+  public void run() {
+    CommandLine line = spec.commandLine();
+    throw new ParameterException(line, "Missing command after `kv`.");
+  }
+}

@@ -1,0 +1,66 @@
+package dev.troupe.app.mapreduce.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.mapreduce.MapReduceConnection;
+import dev.troupe.app.ops.Json;
+import dev.troupe.gfs.GfsException;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.JobRefusedException;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** What all commands of MapReduce do: connect, speak, print. */
+abstract class MrBase implements Callable<Integer> {
+
+  @Spec CommandSpec spec;
+
+  @ParentCommand MrCommand mr;
+
+  @Option(names = "--json", description = "Print one JSON object and nothing else.")
+  boolean json;
+
+  @Override
+  public final Integer call() throws IOException, InterruptedException {
+    try {
+      return execute();
+    } catch (GfsException | JobRefusedException | JobFilesException | InvalidJobException e) {
+      throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
+    } finally {
+      out().flush();
+    }
+  }
+
+  /** A command that may need no cluster overrides this. */
+  int execute() throws IOException, InterruptedException {
+    try (MapReduceConnection connection = mr.connect()) {
+      return speak(connection);
+    }
+  }
+
+  abstract int speak(MapReduceConnection connection) throws IOException, InterruptedException;
+
+  PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+
+  PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  void print(JsonNode object) throws IOException {
+    out().println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(object));
+  }
+
+  static String word(Enum<?> phase) {
+    return phase.name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,64 @@
+package dev.troupe.app.mapreduce.cli;
+
+import dev.troupe.app.mapreduce.JobClient;
+import dev.troupe.app.mapreduce.MapReduceConnection;
+import dev.troupe.app.options.LocalOptions;
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The commands of MapReduce. */
+@Command(
+    name = "mr",
+    description = "Runs MapReduce jobs on files of GFS.",
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {
+      "",
+      "Inputs are files, folders, or quoted patterns with *, ?, [abc], {a,b} and **.",
+      "The output folder must not exist. It appears at the end, with files part-*.",
+      "Ctrl-C ends the job, unless it was started with --background."
+    })
+@InternalApi
+public class MrCommand implements Runnable {
+
+  /** With all its commands. */
+  @Command(
+      name = "mr",
+      subcommands = {
+        MrRunCommand.class,
+        MrStreamingCommand.class,
+        MrJobCommands.Converted.class,
+        MrJobCommands.Words.class,
+        MrJobCommands.Index.class,
+        MrJobCommands.Find.class,
+        MrJobCommands.Sorted.class,
+        MrJobCommands.Urls.class,
+        MrJobCommands.Ranks.class,
+        MrStatusCommands.Jobs.class,
+        MrStatusCommands.Status.class,
+        MrLogsCommand.class,
+        MrStatusCommands.Kill.class,
+      })
+  public static final class All extends MrCommand {}
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private final LocalOptions cluster = new LocalOptions();
+
+  MapReduceConnection connect() {
+    return MapReduceConnection.open(cluster.require());
+  }
+
+  Optional<JobClient> throughNode() {
+    return JobClient.throughNode(cluster.require());
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "Missing command after `mr`.");
+  }
+}

@@ -1,0 +1,96 @@
+package dev.troupe.app.mapreduce.cli;
+
+import dev.troupe.app.mapreduce.JobRequest;
+import dev.troupe.app.mapreduce.JobSource;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.TemporaryFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** {@code mr run}. */
+@Command(
+    name = "run",
+    description = "Runs a job of your own, from its source file or from a jar.",
+    footer = {"", "Example: troupe mr run Revenue.java /orders /customers /revenue"})
+final class MrRunCommand extends MrJobCommands.Start {
+  @Option(names = "--jar", paramLabel = "FILE", description = "The jar with the job's classes.")
+  private Path jar;
+
+  @Option(
+      names = "--lib",
+      paramLabel = "FILE",
+      description = "A jar that the job's classes need, or a folder of such jars.")
+  private List<Path> libraries = new ArrayList<>();
+
+  @Option(
+      names = "--job",
+      paramLabel = "CLASS",
+      description = "The class that implements Job or Chain (default: the source file's).")
+  private String name;
+
+  @Parameters(
+      paramLabel = "PATH",
+      arity = "1..*",
+      description =
+          "Without --jar, first a local .java file. Then inputs in GFS, and last the output folder.")
+  private List<String> paths;
+
+  @Override
+  int execute() throws IOException, InterruptedException {
+    if (jar == null ? !paths.get(0).endsWith(".java") || paths.size() == 1 : name == null) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "Name a .java file, or --jar and --job, and then the inputs and the output folder.");
+    } else if (jar != null) {
+      return super.execute();
+    }
+    try (TemporaryFolder folder = TemporaryFolder.named("troupe-source-")) {
+      Path source = Path.of(paths.remove(0));
+      JobSource compiled = JobSource.compile(source, libraryJars().toList(), folder.path());
+      jar = compiled.jar();
+      if (name == null) {
+        name =
+            compiled
+                .className()
+                .orElseThrow(
+                    () ->
+                        new InvalidJobException(
+                            source + " has no class of its own name; name one with --job"));
+      }
+      return super.execute();
+    }
+  }
+
+  @Override
+  JobRequest request() {
+    return new JobRequest(name, Stream.concat(Stream.of(jar), libraryJars()).toList(), paths);
+  }
+
+  private Stream<Path> libraryJars() {
+    return libraries.stream().flatMap(library -> jarsAt(library).stream());
+  }
+
+  private static List<Path> jarsAt(Path library) {
+    if (!Files.isDirectory(library)) {
+      return List.of(library);
+    }
+    try (Stream<Path> all = Files.list(library)) {
+      List<Path> jars = all.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+      if (jars.isEmpty()) {
+        throw new InvalidJobException("--lib: the folder " + library + " has no jar");
+      }
+      return jars;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

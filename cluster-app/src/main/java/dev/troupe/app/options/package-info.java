@@ -1,0 +1,2 @@
+/** The options that the commands of several systems share. */
+package dev.troupe.app.options;
