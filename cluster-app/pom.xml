@@ -258,7 +258,7 @@
                   <groupId>org.apache.pekko</groupId>
                   <artifactId>pekko-discovery_${scala.binary.version}</artifactId>
                   <version>${pekko-discovery.version}</version>
-                  <outputDirectory>${project.build.outputDirectory}/dev/troupe/app/node</outputDirectory>
+                  <outputDirectory>${project.build.outputDirectory}/dev/troupe/app/node/formation</outputDirectory>
                   <destFileName>pekko-discovery.jar</destFileName>
                 </artifactItem>
               </artifactItems>

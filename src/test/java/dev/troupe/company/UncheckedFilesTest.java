@@ -40,7 +40,8 @@ class UncheckedFilesTest {
 
     /** A file keeps its exemption in the packages that were split from its own. */
     private String originalFile() {
-      return file.replaceFirst("^(dev/troupe/app)/(\\w+/cli|options|files)/", "$1/cli/");
+      return file.replaceFirst("^(dev/troupe/app)/(\\w+/cli|options|files)/", "$1/cli/")
+          .replaceFirst("^(dev/troupe/app/node)/(formation|http)/", "$1/");
     }
 
     boolean existsIn(Path module) {

@@ -2,10 +2,10 @@ package dev.troupe.app.aurora;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.node.LongCalls;
-import dev.troupe.app.node.LongCalls.Call;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.http.LongCalls;
+import dev.troupe.app.node.http.LongCalls.Call;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.TextFiles;

@@ -1,7 +1,7 @@
 package dev.troupe.app.craq;
 
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.RouteGuard;
+import dev.troupe.app.node.http.RouteGuard;
 import dev.troupe.app.ops.RouteSecret;
 import dev.troupe.craq.CraqAdmin.Entry;
 import dev.troupe.craq.CraqAdmin.Page;

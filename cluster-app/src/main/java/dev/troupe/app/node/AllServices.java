@@ -99,7 +99,8 @@ public final class AllServices {
   }
 
   /** What a node's HTTP port answers at the routes of the services that it does not run. */
-  static Map<String, NodeService.Route> routesWithoutRole(ActorSystem<?> system) {
+  @InternalApi
+  public static Map<String, NodeService.Route> routesWithoutRole(ActorSystem<?> system) {
     Map<String, NodeService.Route> routes = new TreeMap<>();
     ALL.forEach(service -> routes.putAll(service.routesWithoutRole(system)));
     return routes;

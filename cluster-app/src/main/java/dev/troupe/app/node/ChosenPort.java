@@ -1,6 +1,8 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.http.AdminPort;
+import dev.troupe.app.node.http.MonitoringSettings;
 import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;

@@ -6,6 +6,7 @@ import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.time.Instant;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * When a member of a group last changed, by its notices. What it says of itself when it is asked
@@ -15,7 +16,8 @@ import java.util.Optional;
  * @param leader whom it learnt to lead, or that nobody does
  * @param members whom its log said to be in the group; at its start, whom it finds there
  */
-record LastChanges(
+@InternalApi
+public record LastChanges(
     Optional<Change<RoleName>> role,
     Optional<Change<Optional<String>>> leader,
     Optional<Change<Configuration>> members) {
@@ -45,17 +47,17 @@ record LastChanges(
   }
 
   /** Since when the member has this role. */
-  Optional<Instant> roleSince(RaftStatus status) {
+  public Optional<Instant> roleSince(RaftStatus status) {
     return since(role, status.role(), status);
   }
 
   /** Since when it knows this leader, or none. */
-  Optional<Instant> leaderSince(RaftStatus status) {
+  public Optional<Instant> leaderSince(RaftStatus status) {
     return since(leader, status.leader(), status);
   }
 
   /** Since when its log has these members in it, or since its start. */
-  Optional<Instant> membersSince(RaftStatus status) {
+  public Optional<Instant> membersSince(RaftStatus status) {
     return since(members, status.configuration(), status);
   }
 

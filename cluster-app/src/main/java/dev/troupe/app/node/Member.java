@@ -42,7 +42,8 @@ public record Member(
   }
 
   /** The host as it stands in addresses. */
-  String hostInAddress() {
+  @InternalApi
+  public String hostInAddress() {
     return Ports.inAddress(host);
   }
 

@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.Cluster;
 
 /** Adds a node, after asking it what it is: only one with the store can follow the store's log. */
-final class MemberAddition {
+@InternalApi
+public final class MemberAddition {
   private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
 
   /**
@@ -20,18 +22,18 @@ final class MemberAddition {
    *
    * @param remark what the operator should know although it is done
    */
-  record Outcome(GroupAdmin.Reply reply, Optional<String> remark) {}
+  public record Outcome(GroupAdmin.Reply reply, Optional<String> remark) {}
 
   private final ActorSystem<?> system;
   private final Raft raft;
 
-  MemberAddition(ActorSystem<?> system) {
+  public MemberAddition(ActorSystem<?> system) {
     this.system = system;
     this.raft = Raft.get(system);
   }
 
   /** A silent node may just be starting; {@link UnfinishedChanges} limits the wait for it. */
-  CompletionStage<Outcome> add(String name, String address, Duration limit) {
+  public CompletionStage<Outcome> add(String name, String address, Duration limit) {
     return StatusExchange.ask(system, address, ASK_LIMIT)
         .thenCompose(
             status -> {

@@ -11,12 +11,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The cluster's {@link Directory} with the services' roles alone. A node tells its roles and its
  * data lane in its cluster roles, so they are known as soon as the node is.
  */
-record MemberDirectory(Directory all) implements ClusterDirectory {
+@InternalApi
+public record MemberDirectory(Directory all) implements ClusterDirectory {
   private static final String LANE = "lane ";
 
   /** The cluster roles by which a node tells the others of itself. */
@@ -34,7 +36,7 @@ record MemberDirectory(Directory all) implements ClusterDirectory {
   }
 
   /** The name of the node that a member is, if it tells it. */
-  static Optional<String> name(org.apache.pekko.cluster.Member member) {
+  public static Optional<String> name(org.apache.pekko.cluster.Member member) {
     return member.getRoles().stream()
         .filter(role -> role.startsWith(LANE))
         .map(role -> role.substring(LANE.length()).split(" ", 2)[0])

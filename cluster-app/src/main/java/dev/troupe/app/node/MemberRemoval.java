@@ -20,9 +20,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Takes a node out of the cluster: first its services' data, then its votes. */
-final class MemberRemoval {
+@InternalApi
+public final class MemberRemoval {
   private static final Duration OTHERS_LIMIT = Duration.ofSeconds(7);
   private static final Duration LEAST_LIMIT = Duration.ofMillis(300);
   private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
@@ -32,7 +34,7 @@ final class MemberRemoval {
   private final Retirement retirement;
   private final Supplier<CompletionStage<ClusterView>> cluster;
 
-  MemberRemoval(
+  public MemberRemoval(
       ActorSystem<?> system,
       Retirement retirement,
       Supplier<CompletionStage<ClusterView>> cluster) {
@@ -43,17 +45,17 @@ final class MemberRemoval {
   }
 
   /** See {@link Retirement#advance}. */
-  CompletionStage<Progress> retire(String member) {
+  public CompletionStage<Progress> retire(String member) {
     return cluster.get().thenCompose(now -> retirement.advance(member, now));
   }
 
   /** See {@link Retirement#cancel}. */
-  CompletionStage<List<String>> keep(String member) {
+  public CompletionStage<List<String>> keep(String member) {
     return cluster.get().thenCompose(now -> retirement.cancel(member, now));
   }
 
   /** Done only when the node may be switched off. */
-  CompletionStage<GroupAdmin.Reply> remove(String member, Duration limit) {
+  public CompletionStage<GroupAdmin.Reply> remove(String member, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     AtomicReference<Progress> last = new AtomicReference<>(new Progress(Map.of()));
     return new Procedure<>(system, () -> retire(member), limit)
@@ -89,7 +91,7 @@ final class MemberRemoval {
                 left.equals(Handover.DONE) ? ofStore : new GroupAdmin.Unknown(member + stillVotes));
   }
 
-  static GroupAdmin.Reply notRemoved(String member, Progress progress) {
+  public static GroupAdmin.Reply notRemoved(String member, Progress progress) {
     String why = member + " is not removed: " + progress.words();
     if (progress.has(Handover.State.REFUSED)) {
       return new GroupAdmin.Refused(
@@ -100,7 +102,7 @@ final class MemberRemoval {
   }
 
   /** Whatever data only this node has. */
-  CompletionStage<GroupAdmin.Reply> removeVotes(String member, Duration limit) {
+  public CompletionStage<GroupAdmin.Reply> removeVotes(String member, Duration limit) {
     // Not waited for: without it the node's members move once it has been silent for long.
     StoreHandover.ifSpread(system).ifPresent(store -> store.admin().retire(member));
     return raft.status(ASK_LIMIT)

@@ -1,5 +1,9 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.node.formation.Beacon;
+import dev.troupe.app.node.formation.Incarnation;
+import dev.troupe.app.node.formation.JoinReply;
+import dev.troupe.app.node.formation.JoinRequest;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 

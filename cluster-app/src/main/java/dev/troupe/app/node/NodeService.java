@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.http.HttpLogins;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.net.users.Login;

@@ -365,7 +365,8 @@ public record NodeSettings(
   }
 
   /** Where this node looks for the members that the store's log names. */
-  MemberAddresses addresses() {
+  @InternalApi
+  public MemberAddresses addresses() {
     Map<String, String> listed = new TreeMap<>();
     members.forEach((node, member) -> listed.put(node, member.address()));
     return new MemberAddresses(name, listed, joins);

@@ -2,6 +2,8 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.metrics.NodeMetrics;
+import dev.troupe.app.node.formation.ClusterFormation;
+import dev.troupe.app.node.http.NodeHttp;
 import dev.troupe.app.users.ClusterUsers;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -12,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.slf4j.Logger;
@@ -90,41 +93,49 @@ public final class NodeSystem {
     return system;
   }
 
-  NodeMetrics metrics() {
+  @InternalApi
+  public NodeMetrics metrics() {
     return metrics;
   }
 
-  NodeSettings settings() {
+  @InternalApi
+  public NodeSettings settings() {
     return settings;
   }
 
   /** Services of another kind have no data to hand over. */
-  Retirement retirement() {
+  @InternalApi
+  public Retirement retirement() {
     return services instanceof PlayedServices played
         ? played.retirement()
         : new Retirement(settings);
   }
 
-  int generation() {
+  @InternalApi
+  public int generation() {
     return generation;
   }
 
   /** How this node stands, its members of groups and its services. */
-  CompletionStage<NodeStatus> status() {
+  @InternalApi
+  public CompletionStage<NodeStatus> status() {
     return services.stand(settings.statusLimit());
   }
 
   /** When this node's member of a group last changed. */
-  LastChanges changes(String group) {
+  @InternalApi
+  public LastChanges changes(String group) {
     return changes.getOrDefault(group, LastChanges.NONE);
   }
 
   /** What this node's cluster looks like from here. */
-  ClusterEvent.CurrentClusterState cluster() {
+  @InternalApi
+  public ClusterEvent.CurrentClusterState cluster() {
     return Cluster.get(system).state();
   }
 
-  String clusterStatus() {
+  @InternalApi
+  public String clusterStatus() {
     return Cluster.get(system).selfMember().status().toString();
   }
 

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * into it, so it needs no majority. No system's safety rests on it: the masters' journal says where
  * data are and who retires.
  */
-final class NonVoterList implements Extension {
+@InternalApi
+public final class NonVoterList implements Extension {
   private static final Logger LOG = LoggerFactory.getLogger(NonVoterList.class);
   private static final String FILE = "non-voters.json";
 
@@ -58,25 +60,26 @@ final class NonVoterList implements Extension {
 
   /** A node; each change raises the version. */
   @Growing
-  record Entry(String name, String address, SortedSet<String> roles, boolean removed, long version)
+  public record Entry(
+      String name, String address, SortedSet<String> roles, boolean removed, long version)
       implements KryoMessage {
 
     /** Every other service with data needs the role of GFS. */
-    boolean holdsData() {
+    public boolean holdsData() {
       return roles.contains(ServiceSpecs.mastersRole()) || roles.contains(KEYS);
     }
   }
 
   /** The whole list, from one voter to another. */
   @Growing
-  record Entries(List<Entry> all) implements KryoMessage {}
+  public record Entries(List<Entry> all) implements KryoMessage {}
 
   private final Path file;
   private final Predicate<String> holdsKeys;
   private final SortedMap<String, Entry> entries = new TreeMap<>();
   private boolean unsaved;
 
-  NonVoterList(Path data) {
+  public NonVoterList(Path data) {
     this(data, name -> false);
   }
 
@@ -94,24 +97,24 @@ final class NonVoterList implements Extension {
     }
   }
 
-  static NonVoterList of(ActorSystem<?> system) {
+  public static NonVoterList of(ActorSystem<?> system) {
     return ID.apply(system);
   }
 
-  synchronized Optional<Entry> entry(String name) {
+  public synchronized Optional<Entry> entry(String name) {
     return Optional.ofNullable(entries.get(name));
   }
 
-  boolean isRemoved(String name) {
+  public boolean isRemoved(String name) {
     return entry(name).filter(Entry::removed).isPresent();
   }
 
-  synchronized Entries entries() {
+  public synchronized Entries entries() {
     return new Entries(new ArrayList<>(entries.values()));
   }
 
   /** Those that belong to the cluster: its members without a vote, and absent ones with data. */
-  synchronized SortedMap<String, Entry> current(CurrentClusterState cluster) {
+  public synchronized SortedMap<String, Entry> current(CurrentClusterState cluster) {
     SortedMap<String, Entry> all = new TreeMap<>(entries);
     all.values().removeIf(entry -> !entry.holdsData());
     for (org.apache.pekko.cluster.Member member : cluster.getMembers()) {
@@ -128,7 +131,7 @@ final class NonVoterList implements Extension {
   }
 
   /** A node runs as a member. One that never had data leaves no trace. */
-  synchronized void note(String name, String address, SortedSet<String> roles) {
+  public synchronized void note(String name, String address, SortedSet<String> roles) {
     Entry before = entries.get(name);
     SortedSet<String> all = new TreeSet<>(roles);
     if (holdsKeys.test(name) || (before != null && before.roles().contains(KEYS))) {
@@ -141,12 +144,12 @@ final class NonVoterList implements Extension {
   }
 
   /** The node stays out from now on. */
-  synchronized void remove(Entry node) {
+  public synchronized void remove(Entry node) {
     change(entries.getOrDefault(node.name(), node), true);
   }
 
   /** Lets a removed node in again. */
-  synchronized void readmit(String name) {
+  public synchronized void readmit(String name) {
     entry(name).filter(Entry::removed).ifPresent(entry -> change(entry, false));
   }
 
@@ -155,7 +158,7 @@ final class NonVoterList implements Extension {
     merge(List.of(new Entry(entry.name(), entry.address(), roles, removed, entry.version() + 1)));
   }
 
-  synchronized void merge(List<Entry> others) {
+  public synchronized void merge(List<Entry> others) {
     for (Entry other : others) {
       Entry own = entries.get(other.name());
       if (own == null || ORDER.compare(other, own) > 0) {

@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import dev.troupe.app.metrics.JournalMeters;
 import dev.troupe.app.metrics.LaneMeters;
 import dev.troupe.app.metrics.RemotingMeters;
+import dev.troupe.app.node.formation.JoinStatus;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.app.ops.ServiceSpecs;
@@ -32,9 +33,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The services that a node plays on one ActorSystem, and what they share. */
-final class PlayedServices implements NodeServices {
+@InternalApi
+public final class PlayedServices implements NodeServices {
   private final ActorSystem<?> system;
   private final ClusterNode member;
   private final DataLane lane;
@@ -265,7 +268,7 @@ final class PlayedServices implements NodeServices {
   }
 
   /** By the panels' names. */
-  Map<String, String> rolesOfPanels() {
+  public Map<String, String> rolesOfPanels() {
     Map<String, String> roles = new TreeMap<>();
     running.forEach((role, service) -> service.panels().forEach(it -> roles.put(it.name(), role)));
     return roles;

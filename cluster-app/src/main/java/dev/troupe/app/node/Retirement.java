@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.Cluster;
 
 /**
@@ -20,7 +21,8 @@ import org.apache.pekko.cluster.Cluster;
  * whatever its own roles, and the leaving node may be dead. Nothing is kept here: the services'
  * journals say which nodes retire.
  */
-final class Retirement {
+@InternalApi
+public final class Retirement {
 
   private final NodeSettings settings;
   private final Optional<NodeContext> here;
@@ -62,7 +64,7 @@ final class Retirement {
         name -> own.get(name).keep(here.orElseThrow(), node));
   }
 
-  static ObjectNode json(Progress progress) {
+  public static ObjectNode json(Progress progress) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("mayLeave", progress.mayLeave()).put("known", !progress.services().isEmpty());
     json.put("begun", progress.hasBegun()).put("progress", progress.words());

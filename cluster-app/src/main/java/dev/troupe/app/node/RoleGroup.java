@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.node.http.MembersHttp;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Where a node without a vote first asks for its cluster.
@@ -24,15 +25,16 @@ import java.util.stream.Stream;
  * @param listed {@code troupe.node.seeds}
  * @param service {@code troupe.node.seed-service}, which Pekko Discovery looks up
  */
-record Seeds(List<Seed> listed, Optional<String> service) {
+@InternalApi
+public record Seeds(List<Seed> listed, Optional<String> service) {
 
   /** The cluster port of a seed that names none. */
-  static final int USUAL_PORT = 7412;
+  public static final int USUAL_PORT = 7412;
 
   private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.*]|[^:]*):([0-9]{1,5})");
 
   /** A voter's host and cluster port. */
-  record Seed(String host, int port) {
+  public record Seed(String host, int port) {
 
     /** Reads HOST or HOST:PORT; an IPv6 address needs brackets before a port. */
     static Optional<Seed> parse(String text) {
@@ -44,11 +46,11 @@ record Seeds(List<Seed> listed, Optional<String> service) {
       return Optional.of(seed).filter(Seed::isValid);
     }
 
-    boolean isValid() {
+    public boolean isValid() {
       return port >= 1 && port <= 65_535 && Member.isHost(host);
     }
 
-    String address() {
+    public String address() {
       return new Member("", host, port, 0).address();
     }
 
@@ -63,7 +65,7 @@ record Seeds(List<Seed> listed, Optional<String> service) {
     }
   }
 
-  static Seeds read(SettingsReader in) {
+  public static Seeds read(SettingsReader in) {
     List<Seed> listed = in.texts("seeds").stream().map(Seeds::seed).toList();
     return new Seeds(listed, in.optionalText("seed-service"));
   }
@@ -78,7 +80,7 @@ record Seeds(List<Seed> listed, Optional<String> service) {
   }
 
   /** All of them on one line. */
-  String words() {
+  public String words() {
     return Stream.concat(listed.stream().map(Seed::address), service.stream())
         .collect(Collectors.joining(" "));
   }

@@ -38,22 +38,26 @@ public record ServiceStatus(Optional<String> problem, ObjectNode details) {
     details.put("damage", isDegraded() ? details.get("damage").asText() + "; " + why : why);
   }
 
-  boolean isDegraded() {
+  @InternalApi
+  public boolean isDegraded() {
     return details.has("damage");
   }
 
   /** Why it is not ready, or else degraded; empty if it is well. */
-  Optional<String> illness() {
+  @InternalApi
+  public Optional<String> illness() {
     return problem.or(() -> Optional.ofNullable(details.path("damage").textValue()));
   }
 
   /** True if it can serve clients. */
-  boolean isReady() {
+  @InternalApi
+  public boolean isReady() {
     return problem.isEmpty();
   }
 
   /** {@code ready}, {@code problem} (a text or null), and the details. */
-  ObjectNode json() {
+  @InternalApi
+  public ObjectNode json() {
     return JsonNodeFactory.instance
         .objectNode()
         .put("ready", isReady())

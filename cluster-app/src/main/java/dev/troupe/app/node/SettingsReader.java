@@ -21,9 +21,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Reads keys below {@code troupe.node}; every complaint names the whole key. */
-final class SettingsReader {
+@InternalApi
+public final class SettingsReader {
 
   private static final Set<String> MEMBER_KEYS =
       Set.of("host", "cluster-port", "redis-port", "roles");
@@ -36,7 +38,7 @@ final class SettingsReader {
   private final Config section;
   private final Config whole;
 
-  SettingsReader(Config config) {
+  public SettingsReader(Config config) {
     this.whole = config;
     try {
       this.section = config.getConfig(NodeSettings.SECTION);
@@ -45,7 +47,7 @@ final class SettingsReader {
     }
   }
 
-  void require(boolean holds, String key, String problem) {
+  public void require(boolean holds, String key, String problem) {
     if (!holds) {
       throw new BadSetting(NodeSettings.SECTION + "." + key, problem);
     }
@@ -67,11 +69,11 @@ final class SettingsReader {
     return text;
   }
 
-  Optional<String> optionalText(String key) {
+  public Optional<String> optionalText(String key) {
     return Optional.of(value(key, section::getString)).filter(text -> !text.isEmpty());
   }
 
-  List<String> texts(String key) {
+  public List<String> texts(String key) {
     return value(key, section::getStringList);
   }
 
@@ -114,7 +116,7 @@ final class SettingsReader {
     return roles;
   }
 
-  int integer(String key, int least, int greatest) {
+  public int integer(String key, int least, int greatest) {
     int number = value(key, section::getInt);
     require(
         number >= least && number <= greatest,
@@ -123,16 +125,16 @@ final class SettingsReader {
     return number;
   }
 
-  boolean bool(String key) {
+  public boolean bool(String key) {
     return value(key, section::getBoolean);
   }
 
-  int port(String key) {
+  public int port(String key) {
     return integer(key, 1, 65_535);
   }
 
   /** Returns the number of a further port, unless the node uses it already. */
-  int unused(String key, int port, NodeSettings node) {
+  public int unused(String key, int port, NodeSettings node) {
     require(
         port <= 65_535 && !node.allPorts().containsValue(port),
         key,
@@ -146,7 +148,7 @@ final class SettingsReader {
     return bytes;
   }
 
-  Duration duration(String key, Duration least) {
+  public Duration duration(String key, Duration least) {
     Duration duration = value(key, section::getDuration);
     require(
         duration.compareTo(least) >= 0,
@@ -174,7 +176,7 @@ final class SettingsReader {
     return file;
   }
 
-  Optional<TlsFiles> tls() {
+  public Optional<TlsFiles> tls() {
     Optional<Path> certificate = optionalFile("tls.certificate");
     Optional<Path> key = optionalFile("tls.key");
     Optional<Path> ca = optionalFile("tls.ca");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.node.NamedNodes.Named;
+import dev.troupe.app.node.http.StatusJson;
 import dev.troupe.app.ops.Json;
 import dev.troupe.kryo.KryoMessage;
 import java.time.Duration;
@@ -24,12 +25,14 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Tells other nodes how this one stands, and asks them, as their HTTP ports are on loopback. Nodes
  * are found by address, as members of Raft's groups are: also while the cluster does not know them.
  */
-final class StatusExchange {
+@InternalApi
+public final class StatusExchange {
 
   private static final String NAME = "status-exchange";
 
@@ -53,7 +56,7 @@ final class StatusExchange {
   }
 
   /** Starts to answer the others. */
-  static StatusExchange start(NodeSystem node) {
+  public static StatusExchange start(NodeSystem node) {
     node.system()
         .systemActorOf(
             Behaviors.receiveMessage(
@@ -73,7 +76,7 @@ final class StatusExchange {
    * How all nodes stand, in the order of their names: {@code nodes}, each with its status, or with
    * {@code reachable: false} and where it should be.
    */
-  CompletionStage<ObjectNode> all(NodeStatus self) {
+  public CompletionStage<ObjectNode> all(NodeStatus self) {
     SortedMap<String, Named> named =
         NamedNodes.of(
             node.settings(), self.groups(), node.cluster(), NonVoterList.of(node.system()));

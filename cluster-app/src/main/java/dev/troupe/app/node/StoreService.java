@@ -45,7 +45,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class StoreService implements DeclaredService {
 
   /** Its role. */
-  static final String NAME = StoreNode.ROLE;
+  public static final String NAME = StoreNode.ROLE;
 
   /** After a node has come or gone, the others need two such steps to agree on the slots. */
   private static final Duration SLOTS_INTERVAL = Duration.ofMillis(200);

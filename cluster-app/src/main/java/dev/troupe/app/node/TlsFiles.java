@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import dev.troupe.net.tls.PemFiles;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * PEM files for mutual TLS between nodes.
@@ -18,7 +19,8 @@ public record TlsFiles(Path certificate, Path key, Path ca) {
   }
 
   /** For whatever speaks TLS. */
-  PemFiles forAll() {
+  @InternalApi
+  public PemFiles forAll() {
     return new PemFiles(certificate, key, Optional.of(ca));
   }
 }

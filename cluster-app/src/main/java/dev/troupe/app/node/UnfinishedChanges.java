@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.node.formation.Lasting;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.Raft;

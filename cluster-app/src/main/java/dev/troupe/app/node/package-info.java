@@ -1,5 +1,6 @@
 /**
- * A node: its settings, services, membership and HTTP port.
+ * A node: its settings, services and membership. The packages below have the cluster's {@code
+ * formation} and the {@code http} ports.
  *
  * <p>Beside the systems' data, a node's folder has these small files:
  *

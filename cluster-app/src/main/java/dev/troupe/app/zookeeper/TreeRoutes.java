@@ -3,8 +3,8 @@ package dev.troupe.app.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.node.HttpLogins;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.http.HttpLogins;
 import dev.troupe.app.ops.Json;
 import dev.troupe.net.users.Login;
 import dev.troupe.zookeeper.Stat;

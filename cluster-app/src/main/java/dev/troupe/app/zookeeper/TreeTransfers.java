@@ -1,6 +1,6 @@
 package dev.troupe.app.zookeeper;
 
-import dev.troupe.app.node.ResponseStream;
+import dev.troupe.app.node.http.ResponseStream;
 import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.admin.ZooKeeperAdmin;
 import io.netty.util.concurrent.DefaultThreadFactory;

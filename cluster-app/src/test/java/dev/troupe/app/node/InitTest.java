@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.node.http.AdminPort;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Disk;

@@ -13,10 +13,10 @@ class NodeNumbersTest {
         .filteredOn(line -> line.contains(" dev.troupe.app."))
         .map(line -> line.replace("dev.troupe.app.", ""))
         .containsExactly(
-            "960 node.Incarnation",
-            "961 node.Beacon",
-            "962 node.JoinRequest",
-            "963 node.JoinReply",
+            "960 node.formation.Incarnation",
+            "961 node.formation.Beacon",
+            "962 node.formation.JoinRequest",
+            "963 node.formation.JoinReply",
             "965 frangipani.HostKeyKeeper$Keys",
             "966 frangipani.HostKeyKeeper$Ask",
             "967 frangipani.HostKeyKeeper$Told",

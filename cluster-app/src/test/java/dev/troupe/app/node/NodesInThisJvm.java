@@ -37,7 +37,7 @@ import org.apache.pekko.remote.UniqueAddress;
 import scala.Option;
 
 /** Nodes of a cluster without processes of their own, so that a test can reach into them. */
-final class NodesInThisJvm {
+public final class NodesInThisJvm {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -48,7 +48,7 @@ final class NodesInThisJvm {
   private final NodeServices.Factory factory;
 
   /** Starts so many, and waits until all are ready. */
-  NodesInThisJvm(Path folder, int count, NodeServices.Factory factory) {
+  public NodesInThisJvm(Path folder, int count, NodeServices.Factory factory) {
     this(new ClusterFile(folder, count, Ports.freeBase(count + 1), Optional.empty()), factory);
     for (int node = 0; node < count; node++) {
       start(node);
@@ -73,7 +73,7 @@ final class NodesInThisJvm {
   }
 
   /** Settings for all nodes of a folder, to be written before they start. */
-  static void configure(Path folder, String settings) {
+  public static void configure(Path folder, String settings) {
     try {
       Files.writeString(folder.resolve(NodeConfigWriter.COMMON_FILE), settings);
     } catch (IOException e) {
@@ -140,7 +140,7 @@ final class NodesInThisJvm {
   }
 
   /** Ends them all in good order. */
-  void stop() throws Exception {
+  public void stop() throws Exception {
     nodes.values().forEach(NodeRuntime::stop);
     for (CompletableFuture<Void> life : lives.values()) {
       life.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
@@ -159,7 +159,7 @@ final class NodesInThisJvm {
     return said;
   }
 
-  List<Place> places() {
+  public List<Place> places() {
     return cluster.file().places();
   }
 

@@ -1,0 +1,162 @@
+package dev.troupe.app.node.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.app.node.NodeService;
+import dev.troupe.app.ops.CommandUser;
+import dev.troupe.app.users.ClusterUsers;
+import dev.troupe.app.users.Credential;
+import dev.troupe.net.port.Authorization;
+import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Users;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.RemoteAddress;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
+
+/** Checks the user of a request to the node's HTTP routes, once the cluster has users. */
+@InternalApi
+public final class HttpLogins {
+  private static final AttributeKey<Login> USER = AttributeKey.create("user", Login.class);
+  private static final HttpHeader CHALLENGE =
+      RawHeader.create("WWW-Authenticate", "Basic realm=\"troupe\"");
+
+  /** Below the port's own time limit. */
+  private static final int WAIT_SECONDS = 4;
+
+  /** A route with its rule for users. */
+  public record Permitting(NodeService.Route route, BiPredicate<Login, HttpRequest> rule)
+      implements NodeService.Route {
+    @Override
+    public CompletionStage<HttpResponse> answer(HttpRequest request) {
+      return route.answer(request);
+    }
+
+    @Override
+    public boolean isPage() {
+      return route.isPage();
+    }
+
+    @Override
+    public boolean permits(Login user, HttpRequest request) {
+      return rule.test(user, request);
+    }
+  }
+
+  private final ActorSystem<?> system;
+  private final Users users;
+
+  HttpLogins(ActorSystem<?> system) {
+    this.system = system;
+    this.users = Users.get(system);
+  }
+
+  /** The user whom the request's route has permitted; empty in a cluster without users. */
+  public static Optional<Login> user(HttpRequest request) {
+    return request.getAttribute(USER);
+  }
+
+  CompletionStage<HttpResponse> answer(HttpRequest request, NodeService.Route route) {
+    return users.areKnown()
+        ? check(request, route)
+        : users
+            .whenKnown()
+            .completeOnTimeout(null, WAIT_SECONDS, TimeUnit.SECONDS)
+            .thenComposeAsync(waited -> check(request, route), system.executionContext());
+  }
+
+  private CompletionStage<HttpResponse> check(HttpRequest request, NodeService.Route route) {
+    if (!users.areKnown()) {
+      return refuse(request, 503, ClusterUsers.UNKNOWN);
+    } else if (!users.areRequired()) {
+      return route
+          .answer(request)
+          .thenApply(it -> onlyWhile(() -> !users.areRequired(), request, it));
+    }
+    Optional<Credential> shown = shown(request);
+    if (shown.isEmpty()) {
+      return refuse(request, 401, "this needs a user; " + CommandUser.HINT);
+    }
+    String name = shown.get().name();
+    Optional<Login> user =
+        users.byToken(shown.get().secret()).filter(it -> name.isEmpty() || it.name().equals(name));
+    if (user.isEmpty()) {
+      Duration delay = users.failed("HTTP", name, client(request));
+      return Patterns.after(delay, system, () -> refuse(request, 401, "wrong user or secret"));
+    }
+    BooleanSupplier permitted = () -> route.permits(user.get(), request);
+    return permitted.getAsBoolean()
+        ? route
+            .answer(request.addAttribute(USER, user.get()))
+            .thenApply(it -> onlyWhile(permitted, request, it))
+        : refuse(request, 403, user.get().name() + " has no right to " + request.getUri().path());
+  }
+
+  /** A bearer's name is empty. */
+  private static Optional<Credential> shown(HttpRequest request) {
+    return request
+        .getHeader(CommandUser.HEADER)
+        .map(HttpHeader::value)
+        .flatMap(Credential::parse)
+        .or(
+            () ->
+                request
+                    .getHeader("Authorization")
+                    .map(HttpHeader::value)
+                    .flatMap(HttpLogins::parse));
+  }
+
+  private static Optional<Credential> parse(String header) {
+    return Authorization.basic(header)
+        .flatMap(both -> Credential.parse(new String(both, UTF_8)))
+        .or(() -> Authorization.of("Bearer", header).map(secret -> new Credential("", secret)));
+  }
+
+  private static InetSocketAddress client(HttpRequest request) {
+    return request
+        .getAttribute(AttributeKeys.remoteAddress)
+        .flatMap(RemoteAddress::getAddress)
+        .map(address -> new InetSocketAddress(address, 0))
+        .orElse(null);
+  }
+
+  /** Ends a long answer when its client loses the right to it, unless by that very request. */
+  private static HttpResponse onlyWhile(
+      BooleanSupplier permitted, HttpRequest request, HttpResponse response) {
+    if (!response.entity().isChunked() || request.getUri().path().equals(UserRoutes.CHANGE)) {
+      return response;
+    }
+    return response.transformEntityDataBytes(
+        Flow.of(ByteString.class)
+            .map(
+                bytes -> {
+                  if (!permitted.getAsBoolean()) {
+                    throw new IOException("the client has lost its right");
+                  }
+                  return bytes;
+                }));
+  }
+
+  /** A command gets 403 for 401, whose reason the JDK's client would drop. */
+  private CompletionStage<HttpResponse> refuse(HttpRequest request, int status, String why) {
+    boolean challenges = status == 401 && request.getHeader(CommandUser.HEADER).isEmpty();
+    return LongCalls.refuse(system, request, status == 401 && !challenges ? 403 : status, why)
+        .thenApply(refusal -> challenges ? refusal.addHeader(CHALLENGE) : refusal);
+  }
+}

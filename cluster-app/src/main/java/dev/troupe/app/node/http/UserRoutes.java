@@ -1,0 +1,110 @@
+package dev.troupe.app.node.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.NodeSystem;
+import dev.troupe.app.node.Seeds;
+import dev.troupe.app.node.StatusExchange;
+import dev.troupe.app.node.TlsFiles;
+import dev.troupe.app.node.http.LongCalls.Call;
+import dev.troupe.app.users.ClusterUsers;
+import dev.troupe.app.users.UsersClient;
+import dev.troupe.net.users.Login;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The routes below {@code /users}. Before the first user they demand the secret in the node's
+ * folder, so that no other account can make itself the administrator.
+ */
+record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
+  static final String CHANGE = "/users/change";
+
+  private static final int MOST_BYTES = 2 << 20;
+
+  NodeService.Route route() {
+    LongCalls calls =
+        new LongCalls(
+            node.system(), node.settings().data(), UsersClient.NAME, false, UserRoutes::statusOf);
+    node.system().classicSystem().registerOnTermination(calls::close);
+    return calls.route(
+        Map.of(
+            "/users/list",
+            call -> call.answer(call.await(atVoter().list())),
+            "/users/state",
+            call ->
+                call.answer(call.await(atVoter().live(node.settings().tls().map(TlsFiles::ca)))),
+            "/users/admin",
+            call -> call.answer(true),
+            CHANGE,
+            this::change));
+  }
+
+  private static int statusOf(Exception failure) {
+    return failure instanceof ClusterUsers.TooFewNodes
+        ? 503
+        : failure instanceof IllegalStateException ? 409 : 500;
+  }
+
+  private void change(Call call) throws IOException {
+    String json = new String(call.body().readNBytes(MOST_BYTES), UTF_8);
+    String by = call.user().map(Login::name).orElse("the node's account");
+    ClusterUsers voter = atVoter();
+    JsonNode all = call.await(node.status().thenCompose(others::all)).path("nodes");
+    ClusterUsers.Changed changed = call.await(voter.change(json, nodes(all), notUpgraded(all), by));
+    List<String> notes = new ArrayList<>();
+    changed.missing().forEach(why -> notes.add(why + "; it gets the change when it is back"));
+    if (changed.first()) {
+      notes.add("clients must log in from now on; passwords in the nodes' settings stay valid");
+    }
+    if (changed.first() && node.settings().tls().isEmpty()) {
+      notes.add(
+          "without troupe.node.tls, every account of this machine can still use the cluster and data ports, with all rights");
+    }
+    call.answer(Map.of(UsersClient.NAME, changed.users(), "notes", notes));
+  }
+
+  private ClusterUsers atVoter() {
+    if (!node.settings().votes()) {
+      throw new IllegalStateException(node.settings().name() + " has no vote; ask a voter");
+    }
+    return users;
+  }
+
+  /** The voters that are silent, or of a release that records no withdrawals. */
+  static List<String> notUpgraded(JsonNode statuses) {
+    List<String> reasons = new ArrayList<>();
+    for (JsonNode other : statuses) {
+      if (other.path("votes").asBoolean(true) && !other.has(UsersClient.KNOWS_WITHDRAWALS)) {
+        boolean answers = other.path("reachable").asBoolean(true);
+        reasons.add(
+            other.path("name").asText() + (answers ? " is not upgraded yet" : " does not answer"));
+      }
+    }
+    return reasons;
+  }
+
+  /** Sorts the nodes that {@code troupe status} lists. */
+  static ClusterUsers.Nodes nodes(JsonNode statuses) {
+    SortedMap<String, String> present = new TreeMap<>();
+    List<String> missing = new ArrayList<>();
+    for (JsonNode other : statuses) {
+      String name = other.path("name").asText();
+      if (!other.path("reachable").asBoolean(true)) {
+        missing.add(name + " does not answer");
+      } else if (!other.has(UsersClient.NAME)) {
+        missing.add(name + " is not upgraded yet");
+      } else {
+        int port = other.at("/ports/cluster").asInt();
+        present.put(name, new Seeds.Seed(other.path("host").asText(), port).address());
+      }
+    }
+    return new ClusterUsers.Nodes(present, missing);
+  }
+}
