@@ -133,6 +133,66 @@
         <include>pom.xml</include>
         <include>scripts/trials/redis-suite/differences.txt</include>
         <include>scripts/trials/zookeeper-suite/zookeeper-classes.txt</include>
+        <!-- The classes in the modules' tables from paper to code. -->
+        <include>actors-raft/src/main/java/dev/troupe/raft/Candidate.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/Compaction.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/ElectionRules.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/LeaderReads.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/MembershipRules.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/RaftState.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/RaftStorage.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/ReplicationRules.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/Replicator.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/SessionTable.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/SnapshotRules.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/GfsEvent.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/chunkserver/Primary.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/chunkserver/PrimaryRules.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/chunkserver/ReplicaScrubber.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/chunkserver/ReplicaWrites.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/client/ReadPieces.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/client/RecordAppender.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/client/WriteData.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/disk/Checksums.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/CopyOnWrite.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/chunks/GarbageRules.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/chunks/LeaseRules.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/chunks/NewVersion.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/chunks/PlacementRules.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/chunks/ReReplicationRules.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/chunks/Registrations.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/log/CheckpointWriter.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/metadata/DeletionRules.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/metadata/NamespaceRules.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/metadata/SnapshotRules.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/TaskTrouble.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/api/Partitioner.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/Locality.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/OutputDirectory.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/Rules.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/Scheduler.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/WorkerTable.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/storage/OutputCommit.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/task/Counters.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/task/sort/Combiner.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/worker/MapOutputs.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/worker/OutputFetcher.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/worker/Slots.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/ConcurrencyControl.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/CoordinatorState.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/LockTable.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/ReplicatedSite.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/SiteLog.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/WaitForGraph.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Cache.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Execution.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/LogRecord.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Recovery.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/SnapshotMount.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/WriteBack.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Clerk.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/LeaseState.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/petal/PetalRules.java</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
