@@ -171,7 +171,7 @@
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <flatten-plugin.version>1.8.0</flatten-plugin.version>   <!-- the BOM without its parent; the last that runs on Maven 3.8 -->
     <assembly-plugin.version>3.8.0</assembly-plugin.version> <!-- the archive -->
-    <antrun-plugin.version>3.1.0</antrun-plugin.version>     <!-- takes other platforms' native code out of jars -->
+    <antrun-plugin.version>3.1.0</antrun-plugin.version>     <!-- takes other platforms' native code out of jars, and internal types out of Javadoc -->
     <exec-plugin.version>3.6.4</exec-plugin.version>         <!-- makes a guest of VM FT from WebAssembly text -->
     <jdeb.version>1.15</jdeb.version>                        <!-- the Debian package, without Debian's tools -->
   </properties>
@@ -1016,10 +1016,37 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Prepares the sources for Javadoc, which leaves out what is marked @InternalApi. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${antrun-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>api-sources</id>
+            <phase>install</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.javadoc.skip}</skip>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <ant antfile="${maven.multiModuleProjectDirectory}/packaging/api-sources.xml">
+                  <property name="from" value="${project.build.sourceDirectory}" />
+                  <property name="to" value="${project.build.directory}/api-sources" />
+                </ant>
+                <loadfile property="api.internal" srcFile="${project.build.directory}/api-sources/internal.txt" />
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <version>${javadoc-plugin.version}</version>
         <configuration>
+          <sourcepath>${project.build.directory}/api-sources</sourcepath>
+          <sourceFileExcludes>${api.internal}</sourceFileExcludes>
           <doclint>none</doclint>
           <quiet>true</quiet>
           <detectOfflineLinks>false</detectOfflineLinks>
