@@ -41,7 +41,7 @@ public final class Startup {
    */
   private static final Duration DISK_AGAIN = Duration.ofMillis(500);
 
-  /** What a chunkserver is made of. */
+  /** A chunkserver's settings and collaborators. */
   private record Parts(
       ChunkServerSettings settings,
       Network network,

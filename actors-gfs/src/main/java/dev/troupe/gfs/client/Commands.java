@@ -40,7 +40,7 @@ final class Commands {
   record Truncate(String path, long length, ActorRef<StatusReply<FileStatus>> replyTo)
       implements GfsClient.Internal {}
 
-  /** The same without an actor for the answer, which would cost more than the record's append. */
+  /** Appends a record, and answers by callback: an actor would cost more than the append. */
   record AppendForCaller(String path, ByteString record, Consumer<StatusReply<Done>> replyTo)
       implements GfsClient.Internal {}
 
@@ -66,7 +66,7 @@ final class Commands {
   /** Something has come over the network, or from a file of this machine. */
   record Heard(GfsMessage.ToClient message) implements GfsClient.Internal {}
 
-  /** What the client tells itself. */
+  /** The client's messages to itself. */
   enum Own implements GfsClient.Internal {
     /** The wait for some answers is over. */
     WAIT_OVER,

@@ -52,7 +52,7 @@ public final class Slots {
 
   private record Restarted(Found found, Throwable failure) implements Worker.Internal {}
 
-  /** What earlier lives have left on the disk. */
+  /** The jobs and map outputs that are on the disk after a restart. */
   private record Found(List<String> jobs, List<AttemptId> outputs) {}
 
   private record Stands(AttemptReport report) implements Worker.Internal {}

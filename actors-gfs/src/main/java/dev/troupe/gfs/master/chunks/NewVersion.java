@@ -55,7 +55,7 @@ public final class NewVersion {
     COPY,
     /** Without joiners, members check their checksums. */
     VERIFY,
-    /** Who is left behind may still be read from; see {@link Versions}. */
+    /** Replicas that are left behind may still be read; see {@link Versions}. */
     WAIT,
     /** The primary gets its lease. */
     GRANT
