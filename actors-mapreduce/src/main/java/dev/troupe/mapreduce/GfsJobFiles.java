@@ -204,6 +204,13 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
+  @InternalApi
+  public CompletionStage<byte[]> read(Split bytes) {
+    return said(
+        whole(splits.read(bytes, bytes.start(), bytes.length())).thenApply(ByteString::toArray));
+  }
+
+  @Override
   public CompletionStage<byte[]> head(JobSpec job, Split split) {
     CompletionStage<byte[]> head = JobFiles.super.head(job, split);
     if (FileList.isList(split) || !InputKinds.readsStreams(job)) {

@@ -87,6 +87,13 @@ public interface JobFiles {
     return head(split.path(), bytes);
   }
 
+  /** Exactly the bytes of a short split; fewer if its file ends before. */
+  @InternalApi
+  default CompletionStage<byte[]> read(Split bytes) {
+    return CompletableFuture.failedStage(
+        new JobFilesException(true, bytes.path() + ": the file system reads no ranges", null));
+  }
+
   /** The first bytes of a split's file where they matter: they tell its packing and encoding. */
   default CompletionStage<byte[]> head(JobSpec job, Split split) {
     return !FileList.isList(split) && (InputKinds.readsStreams(job) || Packing.applies(job))

@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
+import dev.troupe.mapreduce.task.filter.FolderSkipping;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -36,11 +37,14 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
         .listing(spec.inputs())
         .thenApply(listing -> listing.checked(spec.parameters()))
         .thenCompose(
+            listing -> FolderSkipping.apply(spec, listing, bytes -> orNone(files.read(bytes))))
+        .thenCompose(
             listing -> {
               boolean share = FileList.isAllowed(spec) && files.knowsLists() && !workers.anyOld();
               SplitPlan plan =
                   new SplitPlan(spec, listing.files(), Math.max(1, workers.slots()), share);
-              return plan.packed(path -> head(files, path), workers.anyOld())
+              return plan.packed(
+                      path -> orNone(files.head(path, PackedFormat.HEAD)), workers.anyOld())
                   .thenApply(
                       packed ->
                           new InputPlan(listing, plan.tasks(packed, most), !packed.isEmpty()));
@@ -48,17 +52,15 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
   }
 
   /** A file that cannot be read, such as one with a lost chunk, is left to its task. */
-  private static CompletionStage<byte[]> head(JobFiles files, String path) {
-    return files
-        .head(path, PackedFormat.HEAD)
-        .exceptionallyCompose(
-            failure -> {
-              if (JobFilesException.isLasting(failure)) {
-                return completedFuture(new byte[0]);
-              }
-              throw failure instanceof CompletionException wrapped
-                  ? wrapped
-                  : new CompletionException(failure);
-            });
+  private static CompletionStage<byte[]> orNone(CompletionStage<byte[]> read) {
+    return read.exceptionallyCompose(
+        failure -> {
+          if (JobFilesException.isLasting(failure)) {
+            return completedFuture(new byte[0]);
+          }
+          throw failure instanceof CompletionException wrapped
+              ? wrapped
+              : new CompletionException(failure);
+        });
   }
 }

@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.api.Steps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -37,6 +38,12 @@ public final class ChainRun implements Steps {
 
     /** The paths of the files that a job would read for this input, in their order. */
     List<String> files(String input);
+
+    /**
+     * Throws an {@link InvalidJobException} if the input is missing or refused, or if its files
+     * surely do not fit the record.
+     */
+    void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters);
   }
 
   private static final class StepFailed extends RuntimeException {

@@ -26,6 +26,12 @@ public final class Counters {
    */
   public static final String HIDDEN_FILES = "hidden files skipped";
 
+  /** Files that were not read because their folders fail a declared filter. */
+  public static final String SKIPPED_FILES = "files skipped";
+
+  /** Row groups of Parquet that were not read because no row in them passes a declared filter. */
+  public static final String SKIPPED_ROW_GROUPS = "row groups skipped";
+
   /** Lines in which {@code input.malformed=replace} has replaced bytes. */
   public static final String REPLACED_LINES = "lines with replaced bytes";
 
@@ -60,6 +66,8 @@ public final class Counters {
           REDUCE_OUTPUT_BYTES,
           SKIPPED_RECORDS,
           HIDDEN_FILES,
+          SKIPPED_FILES,
+          SKIPPED_ROW_GROUPS,
           REPLACED_LINES,
           EMPTY_ROWS,
           BLANK_LINES,

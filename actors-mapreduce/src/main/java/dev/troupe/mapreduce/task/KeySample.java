@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.InputParameters;
@@ -80,7 +81,10 @@ public final class KeySample {
       throws IOException {
     List<MapTask> samples = new ArrayList<>();
     Map<String, MapTask> beginnings = new HashMap<>();
-    for (Split piece : pieces(files, piecesFor(job))) {
+    // Bounds only balance the ranges, so a folder's name is reason enough to pass over a file.
+    InputFilter filter = InputFilter.of(job);
+    List<Split> read = files.stream().filter(file -> !filter.excludesFolder(file.path())).toList();
+    for (Split piece : pieces(read, piecesFor(job))) {
       MapTask task = beginnings.get(piece.path());
       if (task == null) {
         task = sample(job, piece, source, folder, samples.size());

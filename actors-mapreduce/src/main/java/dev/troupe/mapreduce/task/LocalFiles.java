@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
+import dev.troupe.mapreduce.task.filter.FolderSkipping;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,9 +39,7 @@ public final class LocalFiles {
     if (job.input() == InputKind.RECORDS) {
       throw new InvalidJobException("files of records are in GFS only");
     }
-    job.inputs().forEach(NativeText::fileName);
-    InputListing listing =
-        LocalTree.await(FileWalk.inputs(new LocalTree(), job.inputs())).checked(job.parameters());
+    InputListing listing = listing(job.inputs()).checked(job.parameters());
     for (Entry file : listing.files()) {
       Path path = Path.of(file.path());
       if (file.length() == 0 && LocalTree.leadsNowhere(path)) {
@@ -48,7 +48,36 @@ public final class LocalFiles {
                 .formatted(path, Files.readSymbolicLink(path)));
       }
     }
-    return listing;
+    return LocalTree.await(
+        FolderSkipping.apply(
+            job,
+            listing,
+            bytes -> LocalTree.done(() -> read(bytes.path(), bytes.start(), bytes.length()))));
+  }
+
+  private static InputListing listing(List<String> inputs) throws IOException {
+    inputs.forEach(NativeText::fileName);
+    return LocalTree.await(FileWalk.inputs(new LocalTree(), inputs));
+  }
+
+  /** See {@link ChainRun.Backend#checkInput}. */
+  static void check(String input, Optional<Class<?>> row, Map<String, String> parameters)
+      throws IOException {
+    InputCheck.check(
+        listing(List.of(input)),
+        row,
+        parameters,
+        new InputCheck.Source() {
+          @Override
+          public byte[] head(JobSpec job, Split split) throws IOException {
+            return LocalFiles.head(split);
+          }
+
+          @Override
+          public void copy(JobSpec job, Split split, byte[] head, Path to) throws IOException {
+            LocalFiles.copy(job, split, head, to);
+          }
+        });
   }
 
   /**

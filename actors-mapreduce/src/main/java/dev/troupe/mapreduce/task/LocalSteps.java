@@ -73,6 +73,15 @@ record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
   }
 
   @Override
+  public void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters) {
+    try {
+      LocalFiles.check(input, row, parameters);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
   public void commit(String step) {
     try {
       folder.moveOut(Path.of(step), target);

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.InputListing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,11 @@ record DirectJobCalls(Supplier<MapReduceClient> jobs, JobFiles files, Path folde
   @Override
   public CompletionStage<List<JobStatus>> list() {
     return jobs.get().list();
+  }
+
+  @Override
+  public CompletionStage<InputListing> listing(List<String> paths) {
+    return files.listing(paths);
   }
 
   @Override

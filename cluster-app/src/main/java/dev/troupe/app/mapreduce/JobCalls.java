@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.JobFiles.InputFile;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.InputListing;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -28,6 +29,8 @@ interface JobCalls {
   CompletionStage<List<JobStatus>> list();
 
   CompletionStage<List<InputFile>> inputs(List<String> paths);
+
+  CompletionStage<InputListing> listing(List<String> paths);
 
   CompletionStage<byte[]> head(JobSpec job, Split split);
 

@@ -6,6 +6,7 @@ import dev.troupe.gfs.FileChunk;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.InputListing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,11 @@ record JobClientFiles(JobClient client) implements JobFiles {
 
   private JobFiles lane() {
     return client.laneFiles();
+  }
+
+  @Override
+  public CompletionStage<InputListing> listing(List<String> paths) {
+    return client.calls().listing(paths);
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.troupe.mapreduce.task.TaskFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -160,6 +161,11 @@ public record JobSubmission(
     @Override
     public List<String> files(String input) {
       return await(files.inputs(List.of(input))).stream().map(JobFiles.InputFile::path).toList();
+    }
+
+    @Override
+    public void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters) {
+      new ClusterInput(files).check(input, row, parameters);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -14,10 +15,15 @@ import org.apache.pekko.annotation.InternalApi;
  * @param hidden how many files and folders were left out for their names
  * @param empty the inputs without any file
  * @param tables those that the inputs reach into
+ * @param skipped how many files the job's filter has left out
  */
 @InternalApi
 public record InputListing(
-    List<FileTree.Entry> files, long hidden, List<String> empty, List<LoggedTable> tables) {
+    List<FileTree.Entry> files,
+    long hidden,
+    List<String> empty,
+    List<LoggedTable> tables,
+    long skipped) {
 
   private static final String IGNORE_LOG = "input.ignore-table-log";
 
@@ -25,8 +31,20 @@ public record InputListing(
     this(files, hidden, empty, List.of());
   }
 
+  public InputListing(
+      List<FileTree.Entry> files, long hidden, List<String> empty, List<LoggedTable> tables) {
+    this(files, hidden, empty, tables, 0);
+  }
+
   public InputListing withFiles(List<FileTree.Entry> others) {
-    return new InputListing(others, hidden, empty, tables);
+    return new InputListing(others, hidden, empty, tables, skipped);
+  }
+
+  /** Counts these files as skipped. */
+  public InputListing without(Set<String> paths) {
+    List<FileTree.Entry> left =
+        files.stream().filter(file -> !paths.contains(file.path())).toList();
+    return new InputListing(left, hidden, empty, tables, skipped + files.size() - left.size());
   }
 
   /**

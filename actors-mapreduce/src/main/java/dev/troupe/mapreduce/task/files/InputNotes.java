@@ -37,6 +37,9 @@ public final class InputNotes {
       if (listing.hidden() > 0) {
         notes.merge(Counters.HIDDEN_FILES, listing.hidden(), Long::sum);
       }
+      if (listing.skipped() > 0) {
+        notes.merge(Counters.SKIPPED_FILES, listing.skipped(), Long::sum);
+      }
       for (String input : listing.empty()) {
         boolean named = notes.size() < MOST_NAMED && input.length() <= LONGEST_PATH;
         notes.merge(EMPTY + (named ? input : OTHERS), 1L, Long::sum);

@@ -4,11 +4,13 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
@@ -58,7 +60,13 @@ public final class TableInput {
   /** Chooses the ranges that a split needs; empty if the job reads this file as a stream. */
   public static Optional<RangeCut> ranges(JobSpec job, Split split, byte[] head) {
     return binaryFormat(job, head)
-        .map(name -> new RangeCut(BinaryFormat.named(name), split, TableParameters.wanted(job)));
+        .map(
+            name ->
+                new RangeCut(
+                    BinaryFormat.named(name),
+                    split,
+                    TableParameters.wanted(job),
+                    InputFilter.of(job)));
   }
 
   /** Whether the job reads a table, and this file of it as CSV. */
@@ -111,7 +119,12 @@ public final class TableInput {
   public static Rows open(MapTask task, InputPiece piece, BadInput bad) {
     try {
       Optional<BinaryFormat> format = BinaryFormat.nameOf(piece.head()).map(BinaryFormat::named);
-      return format.isPresent() ? binary(task, piece, format.get()) : text(task.job(), piece, bad);
+      Rows rows =
+          format.isPresent() ? binary(task, piece, format.get()) : text(task.job(), piece, bad);
+      if (rows.skippedGroups() > 0) {
+        bad.count(Counters.SKIPPED_ROW_GROUPS, rows.skippedGroups());
+      }
+      return rows;
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
@@ -131,7 +144,7 @@ public final class TableInput {
     return new BinaryRows(task.job(), format, file, split, file);
   }
 
-  private static Rows text(JobSpec job, InputPiece piece, BadInput bad) throws IOException {
+  static Rows text(JobSpec job, InputPiece piece, BadInput bad) throws IOException {
     PushbackInputStream in = new PushbackInputStream(piece.in(), PackedFormat.HEAD);
     byte[] head = RecordLines.isHead(piece.head()) ? MapInput.peek(in) : piece.head();
     checkMark(job, piece.split().path(), head);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.packing.BinaryCheck;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,13 +37,18 @@ public interface BinaryFormat {
   String name();
 
   /** What the split needs, as far as the available bytes tell. An exception means a bad file. */
-  Needs needs(RandomInput file, Split split, Predicate<String> columns) throws IOException;
+  Needs needs(RandomInput file, Split split, Predicate<String> columns, InputFilter filter)
+      throws IOException;
 
   /**
-   * The split's rows, with values only in these columns. They may throw any exception for a bad
-   * file.
+   * The split's rows, with values only in these columns. Rows that fail the filter may be left out.
+   * They may throw any exception for a bad file.
    */
-  Rows read(RandomInput file, Split split, Predicate<String> columns) throws IOException;
+  Rows read(RandomInput file, Split split, Predicate<String> columns, InputFilter filter)
+      throws IOException;
+
+  /** Takes a split without rows, and what that needs. It may throw any exception for a bad file. */
+  Outline outline(RandomInput file, Split split) throws IOException;
 
   /** A writer that compresses as the job asks, and closes the stream. */
   default RowWriter writer(JobSpec job, List<Column> columns, OutputStream out) throws IOException {

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ public final class BinaryRows implements Rows {
     path = split.path();
     onlyColumns = TableParameters.wantsOnlyColumns(job);
     try {
-      rows = format.read(file, split, TableParameters.wanted(job));
+      rows = format.read(file, split, TableParameters.wanted(job), InputFilter.of(job));
     } catch (IOException | RuntimeException | StackOverflowError e) {
       closeSource();
       throw fault(e);
@@ -94,6 +95,11 @@ public final class BinaryRows implements Rows {
   @Override
   public long bytesRead() {
     return rows.bytesRead();
+  }
+
+  @Override
+  public long skippedGroups() {
+    return rows.skippedGroups();
   }
 
   @Override

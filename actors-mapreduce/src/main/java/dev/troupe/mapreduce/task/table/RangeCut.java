@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -29,18 +30,24 @@ public final class RangeCut implements RandomInput {
   private final BinaryFormat format;
   private final Split split;
   private final Predicate<String> columns;
+  private final InputFilter filter;
   private final Map<Long, byte[]> seen = new HashMap<>();
 
-  public RangeCut(BinaryFormat format, Split split, Predicate<String> columns) {
+  public RangeCut(BinaryFormat format, Split split, Predicate<String> columns, InputFilter filter) {
     this.format = format;
     this.split = split;
     this.columns = columns;
+    this.filter = filter;
+  }
+
+  public BinaryFormat format() {
+    return format;
   }
 
   /** Throws an {@link InvalidJobException} that names a bad file. */
   public BinaryFormat.Needs next() {
     try {
-      BinaryFormat.Needs needs = format.needs(this, split, columns);
+      BinaryFormat.Needs needs = format.needs(this, split, columns, filter);
       return new BinaryFormat.Needs(merged(needs.ranges()), needs.complete());
     } catch (IOException | RuntimeException | StackOverflowError e) {
       throw new InvalidJobException(BinaryRows.unreadable(split.path(), format, e), e);

@@ -47,6 +47,11 @@ public interface Rows extends AutoCloseable {
   /** How many bytes of the split's file lie behind it. */
   long bytesRead();
 
+  /** How many of the split's row groups the job's filter leaves out. */
+  default long skippedGroups() {
+    return 0;
+  }
+
   @Override
   void close();
 

@@ -1,7 +1,9 @@
 package dev.troupe.mapreduce.formats.avro;
 
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.Outline;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
 import dev.troupe.mapreduce.task.table.Rows;
@@ -22,7 +24,8 @@ public final class AvroFormat implements BinaryFormat {
   }
 
   @Override
-  public Needs needs(RandomInput file, Split split, Predicate<String> columns) throws IOException {
+  public Needs needs(RandomInput file, Split split, Predicate<String> columns, InputFilter filter)
+      throws IOException {
     Container container;
     try {
       container = new Container(file);
@@ -54,7 +57,16 @@ public final class AvroFormat implements BinaryFormat {
   }
 
   @Override
-  public Rows read(RandomInput file, Split split, Predicate<String> columns) throws IOException {
+  public Rows read(RandomInput file, Split split, Predicate<String> columns, InputFilter filter)
+      throws IOException {
     return new AvroRows(new Container(file), split, columns);
+  }
+
+  @Override
+  public Outline outline(RandomInput file, Split split) throws IOException {
+    Container container = new Container(file);
+    return new Outline(
+        new AvroRows(container, split, name -> false).columns(),
+        container.header().end() < file.length());
   }
 }

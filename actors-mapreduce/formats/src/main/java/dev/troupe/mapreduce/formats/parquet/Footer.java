@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.formats.metadata.ParquetMetadata;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
 import java.io.BufferedInputStream;
@@ -12,16 +13,19 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.ColumnOrder;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.KeyValue;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.format.Statistics;
 import shaded.parquet.org.apache.thrift.TException;
 import shaded.parquet.org.apache.thrift.protocol.TCompactProtocol;
 import shaded.parquet.org.apache.thrift.protocol.TField;
@@ -45,22 +49,35 @@ final class Footer {
   /** Early writers left the dictionary's header out of a chunk's length. */
   private static final int SLACK = 100;
 
-  /** The pages of one leaf in one row group. */
-  record Chunk(Range range, CompressionCodec codec, long values, long unpackedBytes) {}
+  /**
+   * The pages of one leaf in one row group.
+   *
+   * @param statistics null if there are none, or the job has no filter
+   */
+  record Chunk(
+      Range range,
+      CompressionCodec codec,
+      long values,
+      long unpackedBytes,
+      Statistics statistics) {}
 
   record Group(long firstRow, long rows, List<Chunk> chunks) {}
 
   private final Split split;
+  private final boolean filtered;
   private final long dataEnd;
   private final List<SchemaElement> elements = new ArrayList<>();
   private final List<Group> groups = new ArrayList<>();
   private final Map<String, String> notes = new HashMap<>();
+  private final BitSet withTypeOrder = new BitSet();
   private String writer = "";
   private long rows;
   private long declaredRows;
+  private int skippedGroups;
 
-  Footer(RandomInput file, Split split) throws IOException {
+  Footer(RandomInput file, Split split, InputFilter filter) throws IOException {
     this.split = split;
+    filtered = !filter.terms().isEmpty();
     Range range = range(file);
     dataEnd = range.start();
     try {
@@ -70,6 +87,21 @@ final class Footer {
     }
     if (elements.isEmpty() || (declaredRows != 0 && declaredRows != rows)) {
       throw new IOException("its footer is damaged");
+    }
+    if (filtered && !groups.isEmpty()) {
+      skip(new GroupFilter(this, filter, split.path()));
+    }
+  }
+
+  /** A sample lies as far into the groups that are left as it does into the file. */
+  private void skip(GroupFilter filter) {
+    List<Group> left = groups.stream().filter(filter::mayMatch).toList();
+    skippedGroups = groups.size() - left.size();
+    groups.clear();
+    if (split.length() > 0) {
+      groups.addAll(left);
+    } else if (!left.isEmpty()) {
+      groups.add(left.get((int) (split.start() * left.size() / split.fileLength())));
     }
   }
 
@@ -119,9 +151,20 @@ final class Footer {
         readNotes(in);
       } else if (known == FileMetaData._Fields.CREATED_BY) {
         writer = in.readString();
+      } else if (known == FileMetaData._Fields.COLUMN_ORDERS && filtered) {
+        readOrders(in);
       } else {
         TProtocolUtil.skip(in, field.type, SchemaNode.DEEPEST);
       }
+    }
+  }
+
+  private void readOrders(TProtocol in) throws TException {
+    int count = in.readListBegin().size;
+    for (int leaf = 0; leaf < count; leaf++) {
+      ColumnOrder order = new ColumnOrder();
+      order.read(in);
+      withTypeOrder.set(leaf, order.isSetTYPE_ORDER());
     }
   }
 
@@ -151,7 +194,7 @@ final class Footer {
     long middle = (start + end) / 2;
     // A split of no bytes is a sample, and takes the group in which it lies.
     if (split.length() == 0
-        ? groups.isEmpty() && split.start() < end
+        ? (filtered ? split.start() < dataEnd : groups.isEmpty() && split.start() < end)
         : split.start() <= middle && middle < split.end()) {
       groups.add(new Group(rows, group.num_rows, chunks));
     }
@@ -179,7 +222,8 @@ final class Footer {
         new Range(start, Math.min(dataEnd, start + chunk.total_compressed_size + SLACK)),
         chunk.codec,
         chunk.num_values,
-        chunk.total_uncompressed_size);
+        chunk.total_uncompressed_size,
+        filtered ? chunk.statistics : null);
   }
 
   SchemaNode schema() {
@@ -195,7 +239,17 @@ final class Footer {
     return rows;
   }
 
+  /** Those of the split in which a row may pass the filter. */
   List<Group> groups() {
     return groups;
+  }
+
+  int skippedGroups() {
+    return skippedGroups;
+  }
+
+  /** Whether the writer says that the leaf's bounds are in the order of its logical type. */
+  boolean hasTypeOrder(SchemaNode leaf) {
+    return withTypeOrder.get(leaf.index());
   }
 }

@@ -2,10 +2,14 @@ package dev.troupe.mapreduce.formats.parquet;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.formats.metadata.Meaning;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.Outline;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
 import dev.troupe.mapreduce.task.table.RowWriter;
@@ -35,13 +39,14 @@ public final class ParquetFormat implements BinaryFormat {
   }
 
   @Override
-  public Needs needs(RandomInput file, Split split, Predicate<String> columns) throws IOException {
+  public Needs needs(RandomInput file, Split split, Predicate<String> columns, InputFilter filter)
+      throws IOException {
     Range tail = new Range(Math.max(0, file.length() - TAIL), file.length());
     Range end = file.has(tail) ? Footer.range(file) : tail;
     if (!file.has(end)) {
       return Needs.toSee(end);
     }
-    Footer footer = new Footer(file, split);
+    Footer footer = new Footer(file, split, filter);
     List<SchemaNode> leaves = footer.schema().leaves(columns);
     List<Range> ranges = new ArrayList<>(List.of(end));
     for (Footer.Group group : footer.groups()) {
@@ -57,8 +62,24 @@ public final class ParquetFormat implements BinaryFormat {
   }
 
   @Override
-  public Rows read(RandomInput file, Split split, Predicate<String> columns) throws IOException {
-    return new ParquetRows(file, split, columns);
+  public Rows read(RandomInput file, Split split, Predicate<String> columns, InputFilter filter)
+      throws IOException {
+    return new ParquetRows(file, split, columns, filter);
+  }
+
+  @Override
+  public Outline outline(RandomInput file, Split split) throws IOException {
+    Footer footer = new Footer(file, split, InputFilter.NONE);
+    Meaning meaning = footer.metadata().meaning();
+    List<Column> columns = new ArrayList<>();
+    for (SchemaNode node : footer.schema().children()) {
+      columns.add(Assembly.describe(node, meaning.part(node.name())));
+    }
+    footer
+        .metadata()
+        .rangeIndex(ColumnNames.of(columns))
+        .ifPresent(index -> columns.add(Column.of(index.name(), Column.Kind.LONG)));
+    return new Outline(columns, footer.rows() > 0);
   }
 
   @Override

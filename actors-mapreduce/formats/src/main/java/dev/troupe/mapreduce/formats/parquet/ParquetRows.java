@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.formats.RefusedColumn;
 import dev.troupe.mapreduce.formats.metadata.Meaning;
 import dev.troupe.mapreduce.formats.metadata.RangeIndex;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.RandomInput;
@@ -27,6 +28,7 @@ final class ParquetRows implements Rows {
 
   private final RandomInput file;
   private final Iterator<Footer.Group> groups;
+  private final int skippedGroups;
   private final Collection<LeafReader> leaves;
   private final PageBuffer packedPages = new PageBuffer(HEAP / 4);
   private final List<Column> columns;
@@ -38,9 +40,11 @@ final class ParquetRows implements Rows {
   private long groupEnd;
   private long count;
 
-  ParquetRows(RandomInput file, Split split, Predicate<String> names) throws IOException {
+  ParquetRows(RandomInput file, Split split, Predicate<String> names, InputFilter filter)
+      throws IOException {
     this.file = file;
-    Footer footer = new Footer(file, split);
+    Footer footer = new Footer(file, split, filter);
+    skippedGroups = footer.skippedGroups();
     SchemaNode schema = footer.schema();
     Assembly assembly = new Assembly(Math.max(1, HEAP / Math.max(1, schema.leaves(names).size())));
     Meaning meaning = footer.metadata().meaning();
@@ -142,6 +146,11 @@ final class ParquetRows implements Rows {
   @Override
   public long bytesRead() {
     return (long) (count * bytesPerRow + 0.5);
+  }
+
+  @Override
+  public long skippedGroups() {
+    return skippedGroups;
   }
 
   /** The file belongs to the caller. */

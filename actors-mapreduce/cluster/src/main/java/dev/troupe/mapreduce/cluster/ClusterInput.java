@@ -1,0 +1,41 @@
+package dev.troupe.mapreduce.cluster;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.InputCheck;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.InputListing;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+
+/** Runs an {@link InputCheck} on the cluster's files. */
+record ClusterInput(JobFiles files) implements InputCheck.Source {
+
+  void check(String input, Optional<Class<?>> row, Map<String, String> parameters) {
+    InputListing listing;
+    try {
+      listing = files.listing(List.of(input)).toCompletableFuture().join();
+    } catch (CompletionException e) {
+      if (JobFilesException.isLasting(e)) {
+        throw new InvalidJobException(JobFilesException.text(e), e);
+      }
+      return; // the planner asks again
+    }
+    InputCheck.check(listing, row, parameters, this);
+  }
+
+  @Override
+  public byte[] head(JobSpec job, Split split) {
+    return files.head(job, split).toCompletableFuture().join();
+  }
+
+  @Override
+  public void copy(JobSpec job, Split split, byte[] head, Path to) {
+    files.fetch(job, split, head, to, bytes -> {}).toCompletableFuture().join();
+  }
+}
