@@ -70,6 +70,31 @@ record DirectJobCalls(Supplier<MapReduceClient> jobs, JobFiles files, Path folde
     return files.write(path, bytes);
   }
 
+  @Override
+  public CompletionStage<byte[]> head(String path, int bytes) {
+    return files.head(path, bytes);
+  }
+
+  @Override
+  public CompletionStage<Boolean> exists(String path) {
+    return files.exists(path);
+  }
+
+  @Override
+  public CompletionStage<List<String>> names(String folder) {
+    return files.names(folder);
+  }
+
+  @Override
+  public CompletionStage<Done> move(String from, String to, boolean overwrite) {
+    return files.move(from, to, overwrite);
+  }
+
+  @Override
+  public CompletionStage<Done> delete(String path) {
+    return files.delete(path);
+  }
+
   /** Blocks. */
   @Override
   public CompletionStage<byte[]> fetch(JobSpec job, Split split, byte[] head) {

@@ -3,6 +3,7 @@ package dev.troupe.app.mapreduce;
 import dev.troupe.mapreduce.JobFiles.InputFile;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.InputListing;
 import java.util.List;
@@ -13,18 +14,12 @@ import org.apache.pekko.Done;
  * The calls of {@link MapReduceClient} and {@link JobFiles} that a node makes for a command. Each
  * may be repeated over the data lane.
  */
-interface JobCalls {
+interface JobCalls extends JobSubmission.Registry {
 
   /** Of a file or a piece of one. More goes over the data lane, which streams it. */
   int MOST_BYTES = 4 << 20;
 
-  CompletionStage<JobStatus> submit(String job, JobSpec spec);
-
   CompletionStage<JobStatus> status(String job);
-
-  CompletionStage<JobStatus> whenEnded(String job);
-
-  CompletionStage<JobStatus> kill(String job);
 
   CompletionStage<List<JobStatus>> list();
 
@@ -37,5 +32,15 @@ interface JobCalls {
   /** Fails beyond {@link #MOST_BYTES}. */
   CompletionStage<byte[]> fetch(JobSpec job, Split split, byte[] head);
 
+  CompletionStage<byte[]> head(String path, int bytes);
+
   CompletionStage<Done> write(String path, byte[] bytes);
+
+  CompletionStage<Boolean> exists(String path);
+
+  CompletionStage<List<String>> names(String folder);
+
+  CompletionStage<Done> move(String from, String to, boolean overwrite);
+
+  CompletionStage<Done> delete(String path);
 }

@@ -102,12 +102,20 @@ public final class JobClient implements AutoCloseable {
   }
 
   private Object route(Call call) {
-    Optional<CompletionStage<?>> answer = socket.flatMap(node -> node.call(call));
+    Optional<CompletionStage<?>> answer = socket.flatMap(node -> uninterrupted(node, call));
     return answer.isPresent()
         ? answer.get()
         : call.on(
             new DirectJobCalls(
                 connection()::jobs, laneFiles(), Path.of(System.getProperty("java.io.tmpdir"))));
+  }
+
+  /**
+   * Ctrl-C interrupts a chain's thread. That would close the socket amid a call, and the command
+   * would neither know of a job that it has just submitted, nor have a way to clean up.
+   */
+  private static Optional<CompletionStage<?>> uninterrupted(SocketClient node, Call call) {
+    return CompletableFuture.supplyAsync(() -> node.call(call), OwnThread::execute).join();
   }
 
   JobFiles laneFiles() {

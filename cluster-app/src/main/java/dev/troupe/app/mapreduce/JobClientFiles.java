@@ -20,8 +20,8 @@ import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
 
 /**
- * GFS for a command that starts a job. What a usual job needs goes through the client's socket, and
- * blocks; the rest takes the data lane.
+ * GFS for a command that starts a job. What a usual job or chain needs goes through the client's
+ * socket, and blocks; the rest takes the data lane.
  */
 record JobClientFiles(JobClient client) implements JobFiles {
 
@@ -46,18 +46,23 @@ record JobClientFiles(JobClient client) implements JobFiles {
 
   @Override
   public CompletionStage<byte[]> head(String path, int bytes) {
-    return lane().head(path, bytes);
+    return bytes <= JobCalls.MOST_BYTES
+        ? client.calls().head(path, bytes)
+        : lane().head(path, bytes);
   }
 
   @Override
   public CompletionStage<Done> fetch(
       JobSpec job, Split split, byte[] head, Path to, LongConsumer progress) {
     Optional<byte[]> answer = client.fetchThroughNode(job, split, head);
-    if (answer.isEmpty()) {
-      return lane().fetch(job, split, head, to, progress);
-    }
+    return answer.isPresent()
+        ? written(to, answer.get())
+        : lane().fetch(job, split, head, to, progress);
+  }
+
+  private static CompletionStage<Done> written(Path to, byte[] bytes) {
     try {
-      Files.write(to, answer.get());
+      Files.write(to, bytes);
       return completedFuture(Done.getInstance());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
@@ -66,7 +71,10 @@ record JobClientFiles(JobClient client) implements JobFiles {
 
   @Override
   public CompletionStage<Done> fetch(String path, Path to) {
-    return lane().fetch(path, to);
+    return head(path, JobCalls.MOST_BYTES)
+        .thenCompose(
+            bytes ->
+                bytes.length < JobCalls.MOST_BYTES ? written(to, bytes) : lane().fetch(path, to));
   }
 
   @Override
@@ -93,21 +101,21 @@ record JobClientFiles(JobClient client) implements JobFiles {
 
   @Override
   public CompletionStage<Boolean> exists(String path) {
-    return lane().exists(path);
+    return client.calls().exists(path);
   }
 
   @Override
   public CompletionStage<Done> move(String from, String to, boolean overwrite) {
-    return lane().move(from, to, overwrite);
+    return client.calls().move(from, to, overwrite);
   }
 
   @Override
   public CompletionStage<Done> delete(String path) {
-    return lane().delete(path);
+    return client.calls().delete(path);
   }
 
   @Override
   public CompletionStage<List<String>> names(String folder) {
-    return lane().names(folder);
+    return client.calls().names(folder);
   }
 }

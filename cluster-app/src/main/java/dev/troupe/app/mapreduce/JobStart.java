@@ -130,7 +130,7 @@ public final class JobStart {
       JobRequest request, JobLoader loader, Map<String, Path> sideFiles) {
     return new JobSubmission(
         new JobClientFiles(client),
-        () -> client.connection().jobs(),
+        client.calls(),
         loader,
         new JobAttachments(request.jars(), sideFiles));
   }

@@ -49,7 +49,7 @@ public final class JobStartWarmUp {
           JobClient client = JobClient.throughNode(cluster).orElse(JobClient.of(connection))) {
         JobClient.prepare(true);
         client.whenEnded("none").cancel(false);
-        new JobSubmission(new JobClientFiles(client), connection::jobs, loader, JobAttachments.NONE)
+        new JobSubmission(new JobClientFiles(client), client.calls(), loader, JobAttachments.NONE)
             .prepare(new Sort(), List.of(input), "/sorted", Map.of(), spec -> spec);
       }
     }

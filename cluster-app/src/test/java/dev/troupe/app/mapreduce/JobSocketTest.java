@@ -14,9 +14,13 @@ import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
+import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.jobs.Sort;
+import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.Split;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -29,6 +33,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,7 +116,8 @@ class JobSocketTest {
     JobCalls direct = new DirectJobCalls(() -> null, files, path().getParent());
     Function<Call, CompletionStage<?>> client =
         call -> {
-          if (List.of("inputs", "write", "fetch").contains(call.method().getName())) {
+          if (List.of("inputs", "write", "fetch", "exists", "move", "delete", "head")
+              .contains(call.method().getName())) {
             return (CompletionStage<?>) call.on(direct);
           }
           CompletableFuture<JobStatus> now = answer;
@@ -128,6 +134,15 @@ class JobSocketTest {
     switch (method.getName()) {
       case "write" -> gfs.put((String) arguments[0], (byte[]) arguments[1]);
       case "fetch" -> Files.write((Path) arguments[3], gfs.get(((Split) arguments[1]).path()));
+      case "move" -> gfs.put((String) arguments[1], gfs.remove((String) arguments[0]));
+      case "delete" -> gfs.remove((String) arguments[0]);
+      case "exists" -> {
+        return completedFuture(gfs.containsKey((String) arguments[0]));
+      }
+      case "head" -> {
+        byte[] all = gfs.get((String) arguments[0]);
+        return completedFuture(Arrays.copyOf(all, Math.min(all.length, (int) arguments[1])));
+      }
       default -> {
         return failedFuture(new IOException("no such file"));
       }
@@ -195,8 +210,43 @@ class JobSocketTest {
     gfs.put("/jar", new byte[JobCalls.MOST_BYTES + 1]);
     Files.write(jar, gfs.get("/jar"));
     assertThatThrownBy(() -> files.save(jar, "/large", done -> {})).hasMessage(LANE);
+    assertThat(files.fetch("/jar", copy)).isCompletedExceptionally();
     assertThatThrownBy(() -> files.fetch(SPEC, split, new byte[0], copy, done -> {}))
         .hasMessage(LANE);
+  }
+
+  @Test
+  void aChainNeedsNoDataLane() throws Exception {
+    open();
+    JobClient client = command();
+    JobSubmission.Watch watch =
+        begun -> {
+          gfs.put(((JobSpec) asked.take().arguments().get(1)).outputFolder(), new byte[] {7});
+          TaskCount none = new TaskCount(0, 0, 0, 1);
+          return new JobStatus(
+              "job", "", "", JobPhase.DONE, none, none, 1, 0, new TreeMap<>(), "", 1, 2);
+        };
+    Chain chain = steps -> steps.run(new WordCount(), steps.inputs(), Map.of());
+    JobRequest request = new JobRequest("chain", List.of(), List.of("/in", "/out"));
+
+    try (JobLoader loader = JobLoader.of(List.of())) {
+      new JobStart(client).run(chain, request, loader, Map.of(), Map.of(), watch);
+    }
+
+    new JobClientFiles(client).fetch("/out", folder.resolve("copy"));
+    assertThat(folder.resolve("copy")).hasBinaryContent(new byte[] {7});
+  }
+
+  @Test
+  void aCallOutlastsTheInterruptThatEndsAChain() {
+    open();
+    JobClient client = command();
+    Thread.currentThread().interrupt();
+    try {
+      assertThat(client.kill("job")).isEqualTo(STATUS);
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
   }
 
   @Test

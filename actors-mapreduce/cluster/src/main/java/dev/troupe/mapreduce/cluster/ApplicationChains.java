@@ -57,7 +57,7 @@ final class ApplicationChains {
   private static JobStatus whenEnded(JobSubmission jobs, JobStatus begun)
       throws InterruptedException {
     try {
-      return jobs.client().get().whenEnded(begun.job()).toCompletableFuture().get();
+      return jobs.registry().whenEnded(begun.job()).toCompletableFuture().get();
     } catch (ExecutionException e) {
       throw new CompletionException(e.getCause());
     }

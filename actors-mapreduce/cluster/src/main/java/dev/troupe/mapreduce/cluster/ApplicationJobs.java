@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,8 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Submits jobs of the application's own classes, and reads what they have written. */
-record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client) {
+record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client)
+    implements JobSubmission.Registry {
 
   CompletionStage<JobStatus> submit(
       Job job, List<String> inputs, String outputFolder, Map<String, String> parameters) {
@@ -31,10 +33,25 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client) {
         .thenCompose(ready -> client.submit(ready.id(), ready.spec()));
   }
 
+  @Override
+  public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
+    return client.submit(job, spec);
+  }
+
+  @Override
+  public CompletionStage<JobStatus> kill(String job) {
+    return client.kill(job);
+  }
+
+  @Override
+  public CompletionStage<JobStatus> whenEnded(String job) {
+    return client.whenEnded(job);
+  }
+
   JobSubmission submission() {
     return new JobSubmission(
         new GfsJobFiles(gfs, system),
-        () -> client,
+        this,
         JobLoader.of(system.dynamicAccess().classLoader()),
         JobAttachments.NONE);
   }

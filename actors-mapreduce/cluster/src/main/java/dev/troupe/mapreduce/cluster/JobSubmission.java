@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
@@ -31,16 +30,22 @@ import org.slf4j.LoggerFactory;
  */
 @InternalApi
 public record JobSubmission(
-    JobFiles files,
-    Supplier<MapReduceClient> client,
-    JobLoader loader,
-    JobAttachments attachments) {
+    JobFiles files, Registry registry, JobLoader loader, JobAttachments attachments) {
 
   private static final long CLEAN_UP_SECONDS = 10;
 
   /** Waits for a job of a chain. */
   public interface Watch {
     JobStatus untilEnd(JobStatus begun) throws InterruptedException;
+  }
+
+  /** The calls of {@link MapReduceClient} that a chain needs, however they reach the cluster. */
+  public interface Registry {
+    CompletionStage<JobStatus> submit(String job, JobSpec spec);
+
+    CompletionStage<JobStatus> kill(String job);
+
+    CompletionStage<JobStatus> whenEnded(String job);
   }
 
   /** A job that can be submitted under this id. */
@@ -136,14 +141,13 @@ public record JobSubmission(
         throws InterruptedException {
       JobSpec spec = withBounds(describe(job, inputs, output, parameters, folder));
       String id = JobPreparation.newId(job.getClass().getName());
-      JobStatus begun = await(client.get().submit(id, spec));
+      JobStatus begun = await(registry.submit(id, spec));
       try {
         return watch.untilEnd(begun);
       } catch (InterruptedException | RuntimeException e) {
         // Until it has ended, it may still put its output into the folder that is deleted next.
         cleanUp(
-            client.get().kill(id).thenCompose(dying -> client.get().whenEnded(id)),
-            "end the job " + id);
+            registry.kill(id).thenCompose(dying -> registry.whenEnded(id)), "end the job " + id);
         throw e;
       }
     }
