@@ -29,6 +29,7 @@ import dev.troupe.mapreduce.registry.Coordinators;
 import dev.troupe.mapreduce.registry.JobPlan;
 import dev.troupe.mapreduce.registry.JobStatuses;
 import dev.troupe.mapreduce.registry.KnownWorkers;
+import dev.troupe.mapreduce.registry.RunningPipelines;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Network;
@@ -118,6 +119,7 @@ public final class JobRegistry
   private final JobStatuses standing = new JobStatuses();
   private final Askers askers = new Askers();
   private final KnownWorkers workers;
+  private final RunningPipelines pipelines;
   private final Admission admission;
   private final Coordinators coordinators;
   private final FolderSweep sweep;
@@ -141,6 +143,7 @@ public final class JobRegistry
     this.timers = timers;
     this.sweep = new FolderSweep(files, clock, settings.limits().abandonedAfter());
     this.workers = new KnownWorkers(clock, settings);
+    this.pipelines = new RunningPipelines(clock);
     this.admission = new Admission(settings.limits(), clock, files, workers);
     ActorRef<JobStatus> statuses = context.messageAdapter(JobStatus.class, Standing::new);
     this.coordinators =
@@ -237,13 +240,11 @@ public final class JobRegistry
 
   private Effect<OfRegistry, RegistryState> onMessage(RegistryState state, ToRegistry message) {
     if (message instanceof WorkerReport report) {
+      List<String> ids = new ArrayList<>(state.jobs().keySet());
+      ids.addAll(pipelines.ids(state.jobs().values()));
       network.send(
           report.worker(),
-          new ReportSeen(
-              report.life(),
-              report.number(),
-              List.copyOf(state.jobs().keySet()),
-              JobFormat.CURRENT));
+          new ReportSeen(report.life(), report.number(), List.copyOf(ids), JobFormat.CURRENT));
       workers.take(report);
       coordinators.passOn(report);
       watch.accept(new RegistryStatus(state.jobs().size() - state.waiting(), state.waiting()));
@@ -357,6 +358,7 @@ public final class JobRegistry
         .thenRun(
             after -> {
               standing.remove(status.job());
+              pipelines.ended(status);
               tellEnd(after, status.job());
               context.getSelf().tell(TidyUp.INSTANCE);
               coordinators.stop(job);

@@ -191,7 +191,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     asked.refusal = refused.text();
     if (!refused.again() || now - asked.refusedNanos >= asked.timeout.toNanos()) {
       open.remove(refused.id());
-      asked.fail(refused.again(), refused.text());
+      asked.fail(refused.again(), VersionMark.plainRefusal(refused.text()));
     }
   }
 

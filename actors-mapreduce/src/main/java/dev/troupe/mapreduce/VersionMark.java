@@ -2,7 +2,9 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.input.TableInput;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -21,10 +23,19 @@ public final class VersionMark {
   private static final String TABLES =
       "(tables need a newer version of Troupe on the masters' node) ";
 
+  /** Why a cluster refuses a pipeline while its registry, or each worker, is of 60466c04. */
+  public static final String PIPELINES_NEED_UPGRADE =
+      "pipelines need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again";
+
+  /** Stands before the output of a pipeline's stage, so that 60466c04 refuses it too. */
+  private static final String STAGE = "(" + PIPELINES_NEED_UPGRADE + ") ";
+
   private VersionMark() {}
 
   static JobSpec addIfNeeded(JobSpec spec) {
-    if (TableInput.readsOrWritesTable(spec)) {
+    if (PipelineStage.is(spec)) {
+      return spec.withOutputFolder(STAGE + spec.outputFolder());
+    } else if (TableInput.readsOrWritesTable(spec)) {
       return spec.withOutputFolder(TABLES + spec.outputFolder());
     }
     return JobFormat.needsCurrent(spec)
@@ -32,9 +43,16 @@ public final class VersionMark {
         : spec;
   }
 
+  /** An older registry's refusal of a stage, without its words about a wrong path. */
+  static String plainRefusal(String text) {
+    return text.contains(STAGE) ? PIPELINES_NEED_UPGRADE : text;
+  }
+
   public static JobSpec remove(JobSpec spec) {
-    if (spec.outputFolder().startsWith(TABLES)) {
-      return spec.withOutputFolder(spec.outputFolder().substring(TABLES.length()));
+    for (String mark : List.of(STAGE, TABLES)) {
+      if (spec.outputFolder().startsWith(mark)) {
+        return spec.withOutputFolder(spec.outputFolder().substring(mark.length()));
+      }
     }
     return spec.withInputs(spec.inputs().stream().filter(path -> !path.equals(PATH)).toList());
   }

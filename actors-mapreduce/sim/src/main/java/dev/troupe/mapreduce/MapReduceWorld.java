@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.InProcessRunner;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.sim.HoldingNetwork;
@@ -26,9 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -101,7 +100,7 @@ final class MapReduceWorld implements AutoCloseable {
 
   private final List<String> workers;
   private final Path disks;
-  private final Set<String> old = new TreeSet<>();
+  private final Map<String, Integer> old = new TreeMap<>();
   private final Map<String, String> ownSettings = new TreeMap<>();
   private BiFunction<String, RandomGenerator, Duration> durations =
       (node, random) -> Duration.ofMillis(random.nextLong(1, 400));
@@ -126,7 +125,7 @@ final class MapReduceWorld implements AutoCloseable {
             seed, SimSettings.defaults().withNodeConfig(DISK + settings).withReplayHint(replay));
     this.store =
         new FileStore(this.workers, CHUNK, () -> SimClock.WALL_START_MILLIS + sim.now().toMillis());
-    this.watch = new MessageWatch(sim, old::contains);
+    this.watch = new MessageWatch(sim, node -> old.getOrDefault(node, JobFormat.CURRENT) == 0);
     this.workers.forEach(node -> sim.node(node, this::worker));
     owners.forEach(owner -> sim.node(owner, this::owner));
   }
@@ -150,7 +149,12 @@ final class MapReduceWorld implements AutoCloseable {
 
   /** Before the run begins: the node's worker is one of fd3f04f6, until it is upgraded. */
   void makeOld(String node) {
-    old.add(node);
+    makeOld(node, 0);
+  }
+
+  /** The same for the release whose workers report this format. */
+  void makeOld(String node, int format) {
+    old.put(node, format);
   }
 
   void upgrade(String node) {
@@ -192,7 +196,9 @@ final class MapReduceWorld implements AutoCloseable {
               MapReduceSettings.of(own.withFallback(system.settings().config()));
           SimulatedNetwork clock = new SimulatedNetwork(world);
           Network network =
-              old.contains(world.nodeName()) ? new OldWorker(watch.over(clock)) : watch.over(clock);
+              old.containsKey(world.nodeName())
+                  ? new OldWorker(watch.over(clock), old.get(world.nodeName()))
+                  : watch.over(clock);
           WorkerDisk disk = new WorkerDisk(world.files());
           JobFiles files =
               new SimulatedJobFiles(sim, store, trouble, world.random(), node, io, disk);

@@ -12,10 +12,14 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The network of a worker that is to look like one of fd3f04f6: its reports say no more. */
-record OldWorker(Network network) implements Network {
+/**
+ * The network of a worker that is to look like one of an earlier release: its reports say no more.
+ *
+ * @param format 0 for fd3f04f6, or {@link JobFormat#CURRENT} for 60466c04
+ */
+record OldWorker(Network network, int format) implements Network {
 
-  /** Whether that release could read the message, and would do the right thing. */
+  /** Whether fd3f04f6 could read the message, and would do the right thing. */
   static boolean understands(KryoMessage message) {
     if (message instanceof RunMap map) {
       return map.format() == 0 && !JobFormat.needsCurrent(map.spec());
@@ -40,11 +44,25 @@ record OldWorker(Network network) implements Network {
 
   @Override
   public void send(Address to, KryoMessage message) {
-    network.send(
-        to,
-        message instanceof WorkerReport all
-            ? new WorkerReport(
-                all.worker(), all.life(), all.number(), all.rack(), all.slots(), all.attempts())
-            : message);
+    network.send(to, message instanceof WorkerReport all ? older(all) : message);
+  }
+
+  private WorkerReport older(WorkerReport all) {
+    return format == 0
+        ? new WorkerReport(
+            all.worker(), all.life(), all.number(), all.rack(), all.slots(), all.attempts())
+        : new WorkerReport(
+            all.worker(),
+            all.life(),
+            all.number(),
+            all.rack(),
+            all.slots(),
+            all.attempts(),
+            format,
+            all.current(),
+            all.busy(),
+            all.declined(),
+            all.full(),
+            all.evicted());
   }
 }

@@ -15,7 +15,6 @@ import dev.troupe.mapreduce.coordinator.TaskTable.Attempt;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.AttemptPolicy;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.TaskId.Kind;
 import dev.troupe.mapreduce.task.files.InputNotes;
@@ -122,7 +121,7 @@ final class Scheduler {
 
   /** Takes what a worker tells of itself. Its attempts are read later, with those of others. */
   void take(WorkerReport report) {
-    boolean tooOld = report.format() < JobFormat.CURRENT && setup.isCurrent();
+    boolean tooOld = report.format() < setup.leastWorkerFormat();
     long now = now();
     if (tooOld || !workers.take(report, now)) {
       return;

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -44,5 +45,9 @@ public record Setup(
 
   boolean isCurrent() {
     return format == JobFormat.CURRENT;
+  }
+
+  int leastWorkerFormat() {
+    return PipelineStage.is(spec) ? JobFormat.PIPELINES : format;
   }
 }

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import java.io.BufferedInputStream;
@@ -18,6 +19,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.apache.pekko.annotation.InternalApi;
@@ -60,7 +63,9 @@ public final class AcceptedJobs {
    */
   static JobAccepted of(
       String job, JobSpec spec, List<Split> splits, long millis, boolean allCurrent) {
+    boolean stage = PipelineStage.is(spec);
     if (allCurrent
+        || stage
         || JobFormat.needsCurrent(spec)
         || splits.size() > MOST_PLAIN_SPLITS
         || bytes(splits) > MOST_PLAIN_BYTES
@@ -68,9 +73,21 @@ public final class AcceptedJobs {
       // An old coordinator would commit a job without reduce tasks before it looks at a split.
       JobSpec stored = spec.isMapOnly() ? withReducers(spec, NO_REDUCER, 1) : spec;
       return new JobAccepted(
-          job, stored, FOR_OLD_COORDINATORS, millis, JobFormat.CURRENT, pack(splits));
+          job,
+          stage ? needingUpgrade(stored) : stored,
+          FOR_OLD_COORDINATORS,
+          millis,
+          stage ? JobFormat.PIPELINES : JobFormat.CURRENT,
+          pack(splits));
     }
     return new JobAccepted(job, InputNotes.notedAsFormer(spec), splits, millis);
+  }
+
+  /** Workers refuse an order for such a job unless it is in the current format. */
+  private static JobSpec needingUpgrade(JobSpec job) {
+    Map<String, String> parameters = new TreeMap<>(job.parameters());
+    parameters.put(JobFormat.NEEDS, String.valueOf(JobFormat.PIPELINES));
+    return job.withParameters(parameters);
   }
 
   /** The job as it is to run. */

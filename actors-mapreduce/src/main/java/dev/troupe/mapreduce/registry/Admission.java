@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.VersionMark;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.net.NodeClock;
 import java.util.Optional;
 import java.util.Set;
@@ -93,6 +94,9 @@ public final class Admission {
     }
     if (!plan.refusal().isEmpty()) {
       return new Refuse(false, plan.refusal());
+    }
+    if (PipelineStage.is(plan.spec()) && workers.allLackPipelines()) {
+      return new Refuse(false, VersionMark.PIPELINES_NEED_UPGRADE);
     }
     String output = plan.spec().outputFolder();
     if (state.jobs().values().stream()

@@ -14,6 +14,7 @@ import dev.troupe.mapreduce.coordinator.Coordinator;
 import dev.troupe.mapreduce.coordinator.Setup;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.share.SlotAllocator;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.List;
@@ -90,7 +91,7 @@ public final class Coordinators {
             job.job(),
             AcceptedJobs.spec(job),
             AcceptedJobs.splits(job),
-            job.format(),
+            Math.min(job.format(), JobFormat.CURRENT),
             job.millis(),
             settings,
             clock,

@@ -67,6 +67,12 @@ public final class KnownWorkers {
     return reports().stream().anyMatch(report -> report.format() < JobFormat.CURRENT);
   }
 
+  /** Whether there are workers, but none of them can run a pipeline. */
+  boolean allLackPipelines() {
+    List<WorkerReport> all = reports();
+    return !all.isEmpty() && all.stream().allMatch(one -> one.format() < JobFormat.PIPELINES);
+  }
+
   /** Whether the registry is too new to have heard any. A job's format depends on what they say. */
   boolean areAwaited() {
     return heard.isEmpty() && clock.monotonicNanos() - firstReportsDue < 0;

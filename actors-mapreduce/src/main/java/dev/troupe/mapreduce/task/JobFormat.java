@@ -13,6 +13,13 @@ public final class JobFormat {
   /** This release's. Messages and events of fd3f04f6 have no such number, and are read with 0. */
   public static final int CURRENT = 3;
 
+  /**
+   * A worker reports it if it can run a pipeline's stages. Those run in the {@link #CURRENT}
+   * format, but are stored under this one, so that a coordinator of 60466c04 fails them with {@link
+   * #NEEDS_UPGRADE}.
+   */
+  public static final int PIPELINES = 4;
+
   /** The parameter by which a job says that only workers of that format may run it. */
   public static final String NEEDS = "job.needs-format";
 

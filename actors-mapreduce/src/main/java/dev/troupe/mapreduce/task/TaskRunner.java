@@ -39,7 +39,10 @@ public interface TaskRunner extends AutoCloseable {
     return JobProcesses.NONE;
   }
 
-  /** The job has ended on this worker: what is kept for its next task is given back. */
+  /**
+   * The job, or the pipeline of this id, has ended on this worker: what is kept for its next task
+   * is given back.
+   */
   void endJob(String job);
 
   /** Ends all attempts and child JVMs. */

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -41,7 +42,9 @@ final class JobJars {
   private final JobFiles files;
   private final LocalDisk disk;
   private final Folder folder;
+  private final Map<String, CompletionStage<Path>> sideFiles = new ConcurrentHashMap<>();
   private final Map<String, CompletionStage<Path>> jars = new ConcurrentHashMap<>();
+  private final Map<String, String> jarFolders = new ConcurrentHashMap<>();
 
   JobJars(JobFiles files, LocalDisk disk, Folder folder) {
     this.files = files;
@@ -54,24 +57,36 @@ final class JobJars {
         && spec.parameters().keySet().stream().noneMatch(p -> p.startsWith(SideFiles.PREFIX))) {
       return CompletableFuture.completedFuture(new Local(spec, Optional.empty()));
     }
-    CompletionStage<Path> fetched = jars.computeIfAbsent(job, id -> fetch(id, spec));
-    return fetched
-        .whenComplete(
-            (jar, failure) -> {
-              if (failure != null) {
-                jars.remove(job, fetched); // the next attempt tries again
-              }
-            })
-        .thenApply(
-            jar ->
-                new Local(
-                    SideFiles.in(jar.resolveSibling(SIDE_FILES), spec),
-                    spec.jar().map(path -> jar)));
+    String home = jarFolders.getOrDefault(job, job);
+    return once(sideFiles, job, jar -> sideFiles(spec, jar))
+        .thenCompose(
+            beside -> {
+              JobSpec local = SideFiles.in(beside.resolveSibling(SIDE_FILES), spec);
+              return spec.jar().isEmpty()
+                  ? CompletableFuture.completedFuture(new Local(local, Optional.empty()))
+                  : once(jars, home, jar -> classes(spec, jar))
+                      .thenApply(jar -> new Local(local, Optional.of(jar)));
+            });
   }
 
-  private CompletionStage<Path> fetch(String job, JobSpec spec) {
-    return disk.get(() -> folder.jar(job))
-        .thenCompose(jar -> sideFiles(spec, jar).thenCompose(done -> classes(spec, jar)));
+  /** The job's jars are those in this folder, which outlives it. Its side files stay its own. */
+  void keepIn(String folderName, String job) {
+    jarFolders.put(job, folderName);
+  }
+
+  /** Fetches into a folder unless that has been begun; {@code fetch} gets the jar's path there. */
+  private CompletionStage<Path> once(
+      Map<String, CompletionStage<Path>> begun,
+      String name,
+      Function<Path, CompletionStage<Path>> fetch) {
+    CompletionStage<Path> fetched =
+        begun.computeIfAbsent(name, any -> disk.get(() -> folder.jar(name)).thenCompose(fetch));
+    return fetched.whenComplete(
+        (jar, failure) -> {
+          if (failure != null) {
+            begun.remove(name, fetched); // the next attempt tries again
+          }
+        });
   }
 
   private CompletionStage<Path> sideFiles(JobSpec spec, Path jar) {
@@ -82,13 +97,10 @@ final class JobJars {
       boolean isFolder = SideFolders.isFolder(spec, file.getKey());
       all = all.thenCompose(before -> isFolder ? fetchFolder(from, to, jar) : fetch(from, to, jar));
     }
-    return all;
+    return all.thenApply(last -> jar);
   }
 
   private CompletionStage<Path> classes(JobSpec spec, Path jar) {
-    if (spec.jar().isEmpty()) {
-      return CompletableFuture.completedFuture(jar);
-    }
     CompletionStage<Path> all = fetch(PinnedFiles.file(spec, spec.jar().get()), jar, jar);
     List<String> names = new ArrayList<>(List.of(jar.getFileName().toString()));
     for (String library : Libraries.of(spec)) {
@@ -131,7 +143,10 @@ final class JobJars {
     return jar;
   }
 
-  void forget(String job) {
-    jars.remove(job);
+  /** Takes a job, or a folder of {@link #keepIn}. */
+  void forget(String name) {
+    sideFiles.remove(name);
+    jars.remove(name);
+    jarFolders.remove(name);
   }
 }

@@ -104,6 +104,7 @@ public final class Slots {
   private final Folder folder;
   private final LocalDisk disk;
   private final JobJars jars;
+  private final KeptPipelines pipelines;
   private final Room room = new Room();
   private final RoomWatch watch;
   private final Address self;
@@ -127,6 +128,7 @@ public final class Slots {
     this.folder = new Folder(setup.folder());
     this.disk = new LocalDisk(setup.io());
     this.jars = new JobJars(setup.files(), disk, folder);
+    this.pipelines = new KeptPipelines(setup, jars, this::dropFiles);
     this.life = setup.random().nextLong();
     this.reports = context.messageAdapter(AttemptReport.class, Stands::new);
     this.self =
@@ -281,6 +283,7 @@ public final class Slots {
 
   private void begin(Order order) {
     AttemptId id = order.attempt();
+    pipelines.begin(order);
     ActorRef<TaskAttempt.Command> attempt =
         context.spawn(TaskAttempt.create(order, setup, folder, jars, reports), id.toString());
     context.watchWith(attempt, new Gone(id.toString()));
@@ -366,7 +369,7 @@ public final class Slots {
                   setup.rack(),
                   room.isEnough() ? setup.slots() : 0,
                   unsettled(false),
-                  JobFormat.CURRENT,
+                  JobFormat.PIPELINES,
                   unsettled(true),
                   busy(),
                   declined,
@@ -417,6 +420,7 @@ public final class Slots {
 
   private void dropIfEvicted(String job) {
     if (room.hasEvicted(job) && attemptsOf(job).isEmpty()) {
+      pipelines.evict(job);
       dropFiles(job);
     }
   }
@@ -442,6 +446,7 @@ public final class Slots {
         end(job.getKey());
       }
     }
+    pipelines.endOthers(seen, jobs.keySet());
   }
 
   /** First its attempts go, then what it has left. */

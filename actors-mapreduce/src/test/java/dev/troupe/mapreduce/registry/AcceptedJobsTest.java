@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.NetKryo;
 import java.util.ArrayList;
@@ -121,6 +122,15 @@ class AcceptedJobsTest {
     JobAccepted job = AcceptedJobs.of("job", spec(0), chunks(9), 7, true);
     assertThat(job.spec().reducers()).isOne();
     assertThat(AcceptedJobs.spec(job)).isEqualTo(spec(0));
+  }
+
+  /** That coordinator orders tasks in the stored format, which workers then refuse. */
+  @Test
+  void aStageIsStoredSoThatACoordinatorOfTheLastReleaseFailsIt() {
+    JobSpec stage = spec(4).withParameters(Map.of(PipelineStage.NUMBER, "1"));
+    JobAccepted job = AcceptedJobs.of("job", stage, chunks(9), 7, false);
+    assertThat(job.format()).isGreaterThan(3);
+    assertThat(job.spec().parameters()).containsKey(JobFormat.NEEDS);
   }
 
   /** A client of fd3f04f6 does not add that the job needs this release. */

@@ -40,6 +40,8 @@ final class ChildMain {
   private final Frames.Writer<ChildAnswer> answers;
   private final TaskStatus status;
   private String loadedJob;
+  private Optional<String> loadedPipeline = Optional.empty();
+  private ClassLoader loader;
   private JobClasses classes;
 
   private ChildMain(SocketChannel node, TaskStatus status) {
@@ -134,20 +136,26 @@ final class ChildMain {
     }
   }
 
-  /** Another job comes only after built-in ones. */
+  /** Another job comes only after built-in ones, or as a pipeline's next stage. */
   private JobClasses classes(ChildOrder order, AttemptId id, JobSpec job) {
     if (!id.job().equals(loadedJob)) {
-      Optional<Path> jar = order.jar();
-      jar.ifPresent(ChildMain::addToClassPath);
-      ClassLoader loader =
-          jar.isEmpty() && order.classPathJobs()
-              ? ChildMain.class.getClassLoader()
-              : JobClassLoader.of(jar);
+      if (order.pipeline().isEmpty() || !order.pipeline().equals(loadedPipeline)) {
+        loader = newLoader(order);
+        loadedPipeline = order.pipeline();
+      }
       worker.setContextClassLoader(loader);
       classes = new JobClasses(job, loader);
       loadedJob = id.job();
     }
     return classes;
+  }
+
+  private static ClassLoader newLoader(ChildOrder order) {
+    Optional<Path> jar = order.jar();
+    jar.ifPresent(ChildMain::addToClassPath);
+    return jar.isEmpty() && order.classPathJobs()
+        ? ChildMain.class.getClassLoader()
+        : JobClassLoader.of(jar);
   }
 
   /**

@@ -1,7 +1,9 @@
 package dev.troupe.mapreduce.task.child;
 
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.ReduceTask;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -36,9 +38,18 @@ record ChildOrder(
     return map.flatMap(MapTask::jar).or(() -> reduce.flatMap(ReduceTask::jar));
   }
 
-  /** Whether the task can load no class of a user. */
+  private JobSpec job() {
+    return map.map(MapTask::job).orElseGet(() -> reduce.orElseThrow().job());
+  }
+
+  /** The id of the pipeline that the task belongs to. */
+  Optional<String> pipeline() {
+    return PipelineStage.pipelineOf(job());
+  }
+
+  /** Whether the task can load no class of a user, and no objects of a user's plan. */
   boolean isBuiltIn() {
-    return jar().isEmpty() && !classPathJobs;
+    return jar().isEmpty() && !classPathJobs && !PipelineStage.is(job());
   }
 
   /** The order to end this task. */

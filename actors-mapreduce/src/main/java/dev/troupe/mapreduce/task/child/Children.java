@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The child JVMs of a node. One that has loaded a user's classes serves only that job. A warm one
- * has not, and serves any job: it is new, or has run only Troupe's built-in jobs and keeps their
- * compiled code. When a job ends, new ones start until there are as many warm ones as have run
- * tasks at the same time.
+ * The child JVMs of a node. One that has loaded a user's classes serves only that job, or the
+ * stages of that pipeline, which then counts as one job here. A warm one has not, and serves any
+ * job: it is new, or has run only Troupe's built-in jobs and keeps their compiled code. When a job
+ * ends, new ones start until there are as many warm ones as have run tasks at the same time.
  */
 final class Children implements JobProcesses {
 
@@ -48,6 +48,9 @@ final class Children implements JobProcesses {
 
   /** The jobs that have lately run a task here, and have not ended. */
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+
+  /** The jobs whose end changes nothing, because their JVMs belong to a pipeline. */
+  private final Set<String> stages = ConcurrentHashMap.newKeySet();
 
   private int busy;
   private int busyAndWarm;
@@ -123,9 +126,12 @@ final class Children implements JobProcesses {
     close(child);
   }
 
-  void assign(ChildProcess child, String job) {
+  void assign(ChildProcess child, String job, Optional<String> pipeline) {
     jobs.put(child, job);
-    underWay.add(job);
+    underWay.add(pipeline.orElse(job));
+    if (pipeline.isPresent()) {
+      stages.add(job);
+    }
   }
 
   private void release(ChildProcess child) {
@@ -159,6 +165,9 @@ final class Children implements JobProcesses {
   }
 
   void endJob(String job) {
+    if (stages.remove(job)) {
+      return;
+    }
     underWay.remove(job);
     end(
         one ->

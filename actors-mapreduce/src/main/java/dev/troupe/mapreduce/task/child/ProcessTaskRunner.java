@@ -39,9 +39,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs each task in a child JVM, of which there are as many as attempts at the same time. A child
- * that has loaded a user's classes serves only that job. It ends after a failure, after a task that
- * leaves programs or temporary files behind, after a while without a task, and with this process,
- * however that ends. The programs that it has started end with it.
+ * that has loaded a user's classes serves only that job, or the stages of that pipeline. It ends
+ * after a failure, after a task that leaves programs or temporary files behind, after a while
+ * without a task, and with this process, however that ends. The programs that it has started end
+ * with it.
  */
 public final class ProcessTaskRunner implements TaskRunner {
 
@@ -185,14 +186,16 @@ public final class ProcessTaskRunner implements TaskRunner {
 
   /** Runs the attempt, and waits for its end. */
   private ChildAnswer run(Attempt attempt, AttemptOutput.Log log) {
-    Optional<String> owner = children.owner(attempt.id().job(), attempt.order().isBuiltIn());
+    String job = attempt.id().job();
+    Optional<String> pipeline = attempt.order().pipeline();
+    Optional<String> owner = children.owner(pipeline.orElse(job), attempt.order().isBuiltIn());
     ChildProcess child;
     try {
       child = children.take(owner, attempt.job().heapMegabytes());
     } catch (IOException e) {
       return ChildAnswer.of(Fault.of(Fault.Kind.DISK, "no JVM can be started for the task: " + e));
     }
-    children.assign(child, attempt.id().job());
+    children.assign(child, job, pipeline);
     AttemptOutput output = child.printTo(log, settings.logBytes());
     ChildAnswer answer = runIn(child, attempt, output);
     output.finish();

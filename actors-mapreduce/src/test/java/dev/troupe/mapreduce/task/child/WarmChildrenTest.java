@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.child;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -14,6 +15,7 @@ import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.LocalFiles;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TestJobs;
 import java.io.File;
@@ -24,9 +26,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
@@ -48,6 +52,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WarmChildrenTest {
 
   private static final Duration LONG = Duration.ofHours(1);
+
+  /** All jobs are steps of this chain. Those whose id begins with "stage-" are a pipeline's. */
+  private static final String PIPELINE = "_temporary-chain";
 
   @TempDir Path top;
   private Path folder;
@@ -115,7 +122,14 @@ class WarmChildrenTest {
 
   private MapTask task(String id, Job job, Optional<Path> jar) throws Exception {
     Path input = Files.writeString(folder.resolve("input"), "word");
-    JobSpec spec = TestJobs.spec(job, input, folder.resolve("out"), Map.of());
+    boolean stage = id.startsWith("stage-");
+    JobSpec spec =
+        TestJobs.spec(
+                job,
+                input,
+                folder.resolve("out"),
+                stage ? Map.of(PipelineStage.NUMBER, "1") : Map.of())
+            .withOutputFolder(JobPaths.folder(PIPELINE) + "/step-1");
     MapTask like = files.mapTask(spec, 0, LocalFiles.splits(spec, 1 << 20).get(0));
     AttemptId attempt = new AttemptId(id, like.id().task(), 0);
     return new MapTask(
@@ -164,6 +178,41 @@ class WarmChildrenTest {
         .doesNotContainKey("process " + warm);
   }
 
+  /** Counts the loaders that it has run under. */
+  static final class CountsLoaders implements Mapper<Long, String, String, Long> {
+    private static final Set<ClassLoader> SEEN = new HashSet<>();
+
+    @Override
+    public void map(Long offset, String line, Context<String, Long> context) {
+      SEEN.add(Thread.currentThread().getContextClassLoader());
+      context.count(SEEN.size() + " in " + ProcessHandle.current().pid(), 1);
+    }
+  }
+
+  @Test
+  void theStagesOfAPipelineShareAJvmAndItsLoaderUntilThePipelineEnds() throws Exception {
+    start(LONG);
+    runFromJar("stage-1", CountsLoaders.class);
+    long used = jvms().get(0);
+    runner.endJob("stage-1");
+
+    assertThat(runFromJar("stage-2", CountsLoaders.class)).containsKey("1 in " + used);
+    assertThat(jvms()).containsExactly(used);
+
+    runner.endJob("stage-2");
+    runner.endJob(PIPELINE);
+    awaitAnother(used);
+  }
+
+  @Test
+  void aStageWithoutAJarLeavesNoWarmJvm() throws Exception {
+    start(LONG);
+    run("stage-1", new WordCount(), Optional.empty());
+    long used = jvms().get(0);
+
+    assertThat(runFromJar("other", CountsLoaders.class)).doesNotContainKey("1 in " + used);
+  }
+
   private boolean rehearses() {
     return Stream.of(folder.resolve("children").toFile().listFiles())
         .map(child -> new File(child, "tmp").list())
@@ -196,7 +245,7 @@ class WarmChildrenTest {
       children.endJob("another");
       for (int look = 0; look < 200; look++) {
         if (look == 150) { // its task ends, and it goes on elsewhere
-          children.assign(busy, "job");
+          children.assign(busy, "job", Optional.empty());
           children.giveBack(Optional.of("job"), busy, true);
         }
         children.rehearseIfIdle(order, System.nanoTime() + Duration.ofSeconds(2).toNanos());

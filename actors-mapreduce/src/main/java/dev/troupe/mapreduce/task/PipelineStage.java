@@ -1,0 +1,63 @@
+package dev.troupe.mapreduce.task;
+
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.api.JobSpec;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A job that is a stage of a pipeline on a cluster.
+ *
+ * @param pipeline the id of that run, which is the name of the chain's folder and no job's id
+ * @param name the pipeline's
+ * @param number from 1 to {@code count}
+ * @param work what the stage does, for people
+ */
+@InternalApi
+public record PipelineStage(String pipeline, String name, int number, int count, String work) {
+
+  /** The parameter that only a stage has. */
+  public static final String NUMBER = "job.stage.number";
+
+  private static final Pattern OUTPUT =
+      Pattern.compile("/\\.mapreduce/(_temporary-[\\w-]+)/step-\\d+");
+
+  private static final Pattern NAME =
+      Pattern.compile("(.*?), stage (\\d{1,9}) of (\\d{1,9}): (.*)", Pattern.DOTALL);
+
+  /** Whether the job runs the user's lambdas, although its mapper and reducer are Troupe's. */
+  public static boolean is(JobSpec job) {
+    return job.parameters().containsKey(NUMBER);
+  }
+
+  /** The id of the job's pipeline. Jobs with the same id have the same jars. */
+  public static Optional<String> pipelineOf(JobSpec job) {
+    return is(job) ? pipelineOf(job.outputFolder()) : Optional.empty();
+  }
+
+  private static Optional<String> pipelineOf(String outputFolder) {
+    Matcher output = OUTPUT.matcher(outputFolder);
+    return output.matches() ? Optional.of(output.group(1)) : Optional.empty();
+  }
+
+  /** Reads the stage from the job's name, because a status has no parameters. */
+  public static Optional<PipelineStage> of(JobStatus job) {
+    Matcher name = NAME.matcher(job.name());
+    return pipelineOf(job.outputFolder())
+        .filter(id -> name.matches())
+        .map(
+            id ->
+                new PipelineStage(
+                    id,
+                    name.group(1),
+                    Integer.parseInt(name.group(2)),
+                    Integer.parseInt(name.group(3)),
+                    name.group(4)));
+  }
+
+  public boolean isLast() {
+    return number == count;
+  }
+}
