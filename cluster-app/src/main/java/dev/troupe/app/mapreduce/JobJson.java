@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
+import dev.troupe.mapreduce.task.PipelineStage;
 import java.time.Instant;
 import java.util.Locale;
 import org.apache.pekko.annotation.InternalApi;
@@ -31,7 +32,18 @@ public final class JobJson {
         .put(
             "ended",
             job.endedMillis() == 0 ? null : Instant.ofEpochMilli(job.endedMillis()).toString());
+    PipelineStage.of(job).ifPresent(stage -> json.set("stage", of(stage)));
     return json.set("counters", Json.MAPPER.valueToTree(job.counters()));
+  }
+
+  private static ObjectNode of(PipelineStage stage) {
+    return Json.MAPPER
+        .createObjectNode()
+        .put("pipeline", stage.pipeline())
+        .put("name", stage.name())
+        .put("number", stage.number())
+        .put("count", stage.count())
+        .put("work", stage.work());
   }
 
   private static ObjectNode of(TaskCount tasks) {

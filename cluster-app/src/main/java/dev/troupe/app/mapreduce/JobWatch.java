@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.TaskCount;
+import dev.troupe.mapreduce.task.PipelineStage;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
@@ -82,7 +83,7 @@ public final class JobWatch {
     while (!now.phase().isLast()) {
       if (now.phase() != shown) {
         shown = now.phase();
-        screen.line(now.job() + " is " + shown.name().toLowerCase(Locale.ROOT));
+        screen.line(title(now) + " is " + shown.name().toLowerCase(Locale.ROOT));
       }
       screen.progress(bars(now), text(now));
       JobStatus ended = told.poll(pauseMillis, TimeUnit.MILLISECONDS);
@@ -90,6 +91,10 @@ public final class JobWatch {
     }
     screen.clear();
     return now;
+  }
+
+  private static String title(JobStatus job) {
+    return PipelineStage.of(job).isPresent() ? job.job() + " (" + job.name() + ")" : job.job();
   }
 
   /** The job goes on, or waits, while the node that coordinates it starts again. */

@@ -58,6 +58,22 @@ class JobWatchTest {
   }
 
   @Test
+  void aStageOfAPipelineIsNamed() throws InterruptedException {
+    String name = "Q3, stage 2 of 4: join at Q3.java:14";
+    String output = "/.mapreduce/_temporary-q3/step-2";
+    JobStatus stage =
+        new JobStatus(
+            "job", name, output, JobPhase.MAPPING, TASKS, TASKS, 1, 0, new TreeMap<>(), "", 1, 0);
+    StringWriter said = new StringWriter();
+
+    new JobWatch(
+            new PrintWriter(said), job -> ENDED, job -> CompletableFuture.completedFuture(ENDED))
+        .untilEnd(stage);
+
+    assertThat(said.toString()).startsWith("job (" + name + ") is mapping");
+  }
+
+  @Test
   void eachPhaseHasItsBar() {
     TaskCount maps = new TaskCount(24, 3, 18, 0.8);
     assertThat(bars(maps, new TaskCount(12, 1, 0, 0.1), 3))

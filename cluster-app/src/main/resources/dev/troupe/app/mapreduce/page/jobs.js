@@ -1,4 +1,5 @@
 // The tab Jobs: #jobs lists them, #jobs?job=ID shows one, and #jobs?job=ID&task=map-3 one task.
+// A pipeline is one entry of the list, and #jobs?pipeline=ID shows its stages, which are jobs.
 
 import {
   h, badge, bytes, code, count, duration, empty, heading, link, meter, name, note, notice, number,
@@ -18,8 +19,10 @@ const phase = job => (killed(job) ? badge('killed') : badge(job.phase, TONES[job
 const took = (job, now) => duration((job.ended ? Date.parse(job.ended) : now) - Date.parse(job.accepted));
 const done = tasks => `${number(tasks.done)} of ${number(tasks.total)}`;
 
+const failure = job => job.error && !killed(job) && section('Failure', h('pre', { class: 'failure', tabindex: 0 }, job.error));
+
 /** A part that fails leaves the rest of the page standing. */
-const orFailure = reading => reading.catch(failure => ({ failure: failure.message }));
+const orFailure = reading => reading.catch(error => ({ failure: error.message }));
 
 function progress(job, kind) {
   const tasks = job[kind];
@@ -27,11 +30,70 @@ function progress(job, kind) {
     : [h('small', {}, done(tasks)), meter(tasks.part, `${kind} phase`, kind)];
 }
 
-function list({ jobs, total }) {
-  const rows = jobs.map(job => [
+const stagesOf = (jobs, pipeline) => jobs.filter(job => job.stage?.pipeline === pipeline)
+  .sort((a, b) => Date.parse(a.accepted) - Date.parse(b.accepted));
+
+const pipelineLink = stage => link('jobs', { pipeline: stage.pipeline }, name(stage.name));
+
+/** Only its command knows whether a pipeline goes on after a stage, so that is left open. */
+function pipelinePhase(latest) {
+  return latest.phase === 'done' && latest.stage.number < latest.stage.count
+    ? badge(`${latest.stage.number} of ${latest.stage.count} done`) : phase(latest);
+}
+
+const whole = stages => ({ accepted: stages[0].accepted, ended: stages.at(-1).ended });
+
+function jobRow(job) {
+  return [
     [link('jobs', { job: job.job }, job.job),
       h('small', { class: 'detail' }, name(job.name), ' → ', name(job.output))],
-    phase(job), progress(job, 'map'), progress(job, 'reduce'), time(job.accepted), took(job, Date.now())]);
+    phase(job), progress(job, 'map'), progress(job, 'reduce'), time(job.accepted), took(job, Date.now())];
+}
+
+function pipelineRow(stages) {
+  const latest = stages.at(-1);
+  return [
+    [pipelineLink(latest.stage),
+      h('small', { class: 'detail' }, `stage ${latest.stage.number} of ${latest.stage.count}: `, name(latest.stage.work))],
+    pipelinePhase(latest), progress(latest, 'map'), progress(latest, 'reduce'),
+    time(stages[0].accepted), took(whole(stages), Date.now())];
+}
+
+function stageRow(job) {
+  const counted = new Map(job.counters);
+  const rows = counter => (counted.has(counter) || job.phase === 'done') && number(BigInt(counted.get(counter) ?? 0));
+  return [
+    [link('jobs', { job: job.job }, `Stage ${job.stage.number}`), h('small', { class: 'detail' }, name(job.stage.work))],
+    phase(job), progress(job, 'map'), progress(job, 'reduce'), rows('rows in'), rows('rows out'), took(job, Date.now())];
+}
+
+/** The list has no counters, so each stage is asked for. */
+async function pipeline(id, read) {
+  const listed = stagesOf((await read('list')).jobs, id);
+  if (listed.length === 0) {
+    return { title: 'Jobs', every: ENDED, body: [empty('Nothing to show', h('p', {}, 'No stage of this pipeline is remembered.'))] };
+  }
+  const stages = await Promise.all(listed.map(stage => read('job', { job: stage.job })));
+  const latest = stages.at(-1);
+  const over = latest.phase === 'failed' || (latest.ended && latest.stage.number === latest.stage.count);
+  return {
+    title: latest.stage.name,
+    every: over ? ENDED : 1000,
+    body: [
+      heading(separated([link('jobs', {}, 'Jobs'), name(latest.stage.name)], ' / '), pipelinePhase(latest),
+        h('small', {}, `${count(latest.stage.count, 'stage')}, ${took(whole(stages), Date.now())}`)),
+      table(['Stage', 'Phase', 'Map', 'Reduce', '#Rows in', '#Rows out', '#Time'], stages.map(stageRow)),
+      failure(latest),
+    ],
+  };
+}
+
+function list({ jobs, total }) {
+  const rows = jobs.flatMap(job => {
+    if (!job.stage) return [jobRow(job)];
+    const stages = stagesOf(jobs, job.stage.pipeline);
+    return job === stages.at(-1) ? [pipelineRow(stages)] : [];
+  });
   return {
     title: 'Jobs',
     every: 1000,
@@ -112,14 +174,16 @@ async function latestLogs(query, read, ended) {
 
 function jobBody(job, history, found) {
   return [
-    heading(separated([link('jobs', {}, 'Jobs'), job.job], ' / '), phase(job),
-      h('small', {}, name(job.name), ' → ',
-        job.phase === 'done' ? link('files', { path: job.output }, name(job.output)) : name(job.output))),
+    heading(separated([link('jobs', {}, 'Jobs'), job.stage && pipelineLink(job.stage), job.job].filter(Boolean), ' / '),
+      phase(job),
+      // A stage's output is gone when its pipeline ends.
+      h('small', {}, name(job.name), !job.stage && [' → ',
+        job.phase === 'done' ? link('files', { path: job.output }, name(job.output)) : name(job.output)])),
     tiles(phaseTile(job, 'Map tasks', 'map'), phaseTile(job, 'Reduce tasks', 'reduce'),
       ['Time', took(job, history.now ?? Date.now()), 'accepted ', time(job.accepted)],
       ['Workers', number(job.workers), count(job.failures, 'failed attempt')]),
     // Empty rather than missing, so that what follows keeps its elements when the job fails.
-    h('div', {}, job.error && !killed(job) && section('Failure', h('pre', { class: 'failure', tabindex: 0 }, job.error))),
+    h('div', {}, failure(job)),
     h('div', {}, attempts(job, history)),
     counters(job),
     logSection(job, found, all => logLinks(job, all)),
@@ -139,6 +203,7 @@ function taskBody(job, task, history, found) {
 }
 
 export default async function (query, read) {
+  if (query.pipeline) return pipeline(query.pipeline, read);
   if (!query.job) return list(await read('list'));
   // In this order, so that the time line of a job that has ended is whole.
   const job = await read('job', { job: query.job });
