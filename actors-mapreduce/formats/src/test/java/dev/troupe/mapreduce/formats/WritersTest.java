@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.mapreduce.formats.metadata.ParquetMetadata;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.PlainText;
@@ -72,7 +73,7 @@ class WritersTest {
         };
     try (Rows rows =
         BinaryFormat.named(BinaryFormat.nameOf(bytes).orElseThrow())
-            .read(input, FileList.whole(file, bytes.length), column::equals)) {
+            .read(input, FileList.whole(file, bytes.length), column::equals, InputFilter.NONE)) {
       int index = ColumnNames.of(rows.columns()).indexOf(column);
       List<Object> values = new ArrayList<>();
       while (rows.next()) {
