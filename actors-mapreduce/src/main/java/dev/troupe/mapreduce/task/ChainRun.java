@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -29,6 +30,9 @@ public final class ChainRun implements Steps {
     void commit(String folder) throws InterruptedException;
 
     void delete(String folder) throws InterruptedException;
+
+    /** Makes a small file. */
+    void write(String path, byte[] bytes) throws InterruptedException;
 
     /** The absolute path of the chain's output. */
     String output();
@@ -105,16 +109,21 @@ public final class ChainRun implements Steps {
   }
 
   private JobStatus ofChain(JobStatus step, String output) {
+    return ofChain(step, step.name(), output, step.counters());
+  }
+
+  private JobStatus ofChain(
+      JobStatus step, String name, String output, SortedMap<String, Long> counters) {
     return new JobStatus(
         step.job(),
-        step.name(),
+        name,
         output,
         step.phase(),
         step.maps(),
         step.reduces(),
         step.workers(),
         step.failures(),
-        step.counters(),
+        counters,
         step.error(),
         begunMillis,
         step.endedMillis());
@@ -137,11 +146,30 @@ public final class ChainRun implements Steps {
 
   @Override
   public Step run(Job job, List<String> from, Map<String, String> own) throws InterruptedException {
+    Map<String, String> all = new TreeMap<>(parameters.asMap());
+    all.putAll(own);
+    return runWith(job, from, all);
+  }
+
+  /** Keeps a small file until the chain ends, and returns its path. */
+  public String save(byte[] bytes) throws InterruptedException {
+    String path = folder + "/before-step-" + (count + 1);
+    backend.write(path, bytes);
+    return path;
+  }
+
+  /** Gives a step the name and the counters that the chain reports if it becomes the output. */
+  public Step summarized(Step step, String name, SortedMap<String, Long> counters) {
+    kept.put(step.folder(), ofChain(statusOf(step), name, step.folder(), counters));
+    return new Step(step.folder(), counters);
+  }
+
+  /** Runs a job with just these parameters. */
+  public Step runWith(Job job, List<String> from, Map<String, String> all)
+      throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException("the chain is stopped");
     }
-    Map<String, String> all = new TreeMap<>(parameters.asMap());
-    all.putAll(own);
     String output = folder + "/step-" + ++count;
     JobStatus ended = backend.run(job, List.copyOf(from), output, all);
     if (begunMillis == 0) {

@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Partitioner;
 import dev.troupe.mapreduce.api.Reducer;
+import dev.troupe.mapreduce.pipeline.run.StageClasses;
 import dev.troupe.mapreduce.streaming.StreamingJob;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.InputKinds;
@@ -57,6 +58,9 @@ public final class JobClasses {
   /** Null unless the job is a join. */
   private final JoinTypes join;
 
+  /** Null unless the job is a pipeline's stage. */
+  private final StageClasses stage;
+
   /** Emits the job's output; in a map-only job that is the mapper. */
   private final TypeArguments reducer;
 
@@ -74,6 +78,10 @@ public final class JobClasses {
         JoinTypes.classOf(job)
             .map(name -> new JoinTypes(this.job, arguments(name, Join.class)))
             .orElse(null);
+    stage = StageClasses.of(this.job, loader).orElse(null);
+    if (stage != null) {
+      stage.bindMapper(mapper);
+    }
     bindInput();
     reducer = job.isMapOnly() ? mapper : checkedReducer();
     checkEmittedTypes();
@@ -105,7 +113,8 @@ public final class JobClasses {
 
   /** The classes for a map task of the same job, which may have another mapper. */
   JobClasses of(JobSpec task) {
-    boolean same = task.mapper().equals(job.mapper()) && task.input() == job.input();
+    boolean same =
+        stage == null && task.mapper().equals(job.mapper()) && task.input() == job.input();
     return same ? this : new JobClasses(task, loader);
   }
 
@@ -128,6 +137,8 @@ public final class JobClasses {
     bind(arguments, job.reducer(), 0, 2);
     if (join != null) {
       arguments.bind(2, join.output());
+    } else if (stage != null) {
+      stage.bindOutput(arguments);
     }
     return arguments;
   }
@@ -257,11 +268,14 @@ public final class JobClasses {
 
   @SuppressWarnings("unchecked") // The constructor has checked that the types fit together.
   Mapper<Object, Object, Object, Object> mapper() {
-    return make(job.mapper(), Mapper.class);
+    return stage == null ? make(job.mapper(), Mapper.class) : stage.mapper();
   }
 
   @SuppressWarnings("unchecked") // Likewise.
   Reducer<Object, Object, Object, Object> reducer() {
+    if (stage != null) {
+      return Reducer.class.cast(stage.reducer());
+    }
     return join == null
         ? make(job.reducer(), Reducer.class)
         : Reducer.class.cast(
@@ -352,7 +366,10 @@ public final class JobClasses {
 
   /** Of the pairs that the reducer emits. */
   Codec<Object> outputKeys() {
-    return codec(reducer, job.reducer(), 2);
+    // A pipeline's row is no key, so its decimals keep their scale.
+    return stage == null
+        ? codec(reducer, job.reducer(), 2)
+        : codec(reducer.get(2), job.name(), Codecs::of);
   }
 
   Codec<Object> outputValues() {

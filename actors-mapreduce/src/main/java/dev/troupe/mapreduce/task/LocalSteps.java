@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,15 @@ record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
       throw new UncheckedIOException(e);
     } catch (TaskFailure e) {
       throw new Failed(e);
+    }
+  }
+
+  @Override
+  public void write(String path, byte[] bytes) {
+    try {
+      Files.write(Path.of(path), bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -36,6 +36,11 @@ public final class MapRun {
   private long unreadable;
   private int binaryFiles;
 
+  /** A {@link WholeTaskMapper} that has begun, and its context; else null. */
+  private Mapper<Object, Object, Object, Object> shared;
+
+  private TaskContext ofShared;
+
   private MapRun(MapTask task, JobClasses classes, EngineSettings settings, TaskStatus status)
       throws Exception {
     this.task = task;
@@ -98,6 +103,9 @@ public final class MapRun {
       }
     }
     place.set("");
+    if (shared != null) {
+      shared.end(ofShared);
+    }
     Run run = output.finish();
     long skipped = skippedOf(records) + unreadable;
     tally.add(Counters.MAP_INPUT_RECORDS, records + unreadable - skipped);
@@ -118,14 +126,20 @@ public final class MapRun {
             output.emit(key, value);
           }
         };
-    Mapper<Object, Object, Object, Object> mapper = classes.mapper();
+    Mapper<Object, Object, Object, Object> mapper = shared != null ? shared : classes.mapper();
     Scope scope =
         new Scope(task.id(), task.job(), task.folder(), Optional.of(input.piece().split()));
     AttemptScoped scoped = AttemptScoped.open(mapper, scope);
     try (scoped;
         RecordReader<?, ?> reader = classes.reader(task, input.piece(), bad)) {
       LineMapper ofBytes = reader instanceof Lines lines ? ofBytes(mapper, lines) : null;
-      mapper.begin(context);
+      if (shared == null) {
+        mapper.begin(context);
+      }
+      if (shared == null && mapper instanceof WholeTaskMapper) {
+        shared = mapper;
+        ofShared = context;
+      }
       while (reader.next()) {
         status.record(records);
         if (skip.isEmpty() || !skip.contains(records)) {
@@ -146,7 +160,9 @@ public final class MapRun {
       }
       status.record(-1);
       tally.add(Counters.MAP_INPUT_BYTES, reader.bytesRead());
-      mapper.end(context);
+      if (shared == null) {
+        mapper.end(context);
+      }
     }
     status.alive();
     unreadable += bad.skipped();

@@ -35,6 +35,11 @@ public final class MapperInputs {
     return "job.input." + input;
   }
 
+  /** The parameter that the job of one input sees under this name. */
+  public static String parameter(int input, String name) {
+    return kind(input) + "." + name;
+  }
+
   private static String tasks(int input) {
     return "job.map-tasks." + input;
   }
@@ -78,6 +83,19 @@ public final class MapperInputs {
         "the node that has planned the job knows no mapper for each input: upgrade it");
   }
 
+  private static Map<String, String> parametersOf(JobSpec job, int input) {
+    String prefix = parameter(input, "");
+    Map<String, String> all = new TreeMap<>(job.parameters());
+    job.parameters()
+        .forEach(
+            (name, value) -> {
+              if (name.startsWith(prefix)) {
+                all.put(name.substring(prefix.length()), value);
+              }
+            });
+    return all;
+  }
+
   private static JobSpec only(JobSpec job, int input) {
     return new JobSpec(
         job.name(),
@@ -91,7 +109,7 @@ public final class MapperInputs {
         job.outputFolder(),
         job.reducers(),
         job.splitBytes(),
-        job.parameters(),
+        parametersOf(job, input),
         job.jar(),
         job.attempts(),
         job.silence(),

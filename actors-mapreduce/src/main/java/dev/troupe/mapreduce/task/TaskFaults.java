@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.pipeline.run.StageClasses;
 import java.util.concurrent.Callable;
 
 /** Tells the faults of user code from those of the engine, of its input and of the job. */
@@ -19,14 +20,18 @@ final class TaskFaults {
     } catch (InvalidJobException e) {
       throw new TaskFailure(Fault.of(Fault.Kind.BAD_JOB, e.getMessage()), e);
     } catch (UserCodeException e) {
-      throw userCode(who, status, e.getCause());
+      throw userCode(job, who, status, e.getCause());
     } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
-      throw userCode(who, status, e);
+      throw userCode(job, who, status, e);
     }
   }
 
-  private static TaskFailure userCode(String who, TaskStatus status, Throwable thrown) {
-    long record = status.record();
+  private static TaskFailure userCode(
+      JobSpec job, String name, TaskStatus status, Throwable thrown) {
+    boolean isStage = StageClasses.isStage(job);
+    String who = isStage ? "the pipeline" : name;
+    // Behind its sources a stage's records are whole blocks or groups, which must not be skipped.
+    long record = isStage && !StageClasses.readsSource(job) ? -1 : status.record();
     String where = record < 0 ? who + " fails" : who + " fails on record " + record;
     return new TaskFailure(UserTrace.fault(thrown, where, record), thrown);
   }

@@ -67,8 +67,17 @@ final class UserTrace {
     while (end > 0 && isCaller(trace[end - 1])) {
       end--;
     }
+    while (end > 0 && end < trace.length && isOperator(trace[end - 1])) {
+      end--;
+    }
     // Without any caller it has all been the user's, in another thread.
     return end == 0 ? trace : Arrays.copyOf(trace, end);
+  }
+
+  /** A pipeline's operators call the user's functions, also from the JDK's collections. */
+  private static boolean isOperator(StackTraceElement frame) {
+    return frame.getClassName().startsWith("dev.troupe.mapreduce.pipeline.")
+        || frame.getClassName().startsWith("java.util.");
   }
 
   private static boolean isCaller(StackTraceElement frame) {

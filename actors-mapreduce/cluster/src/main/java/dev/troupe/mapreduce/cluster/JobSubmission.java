@@ -153,6 +153,11 @@ public record JobSubmission(
     }
 
     @Override
+    public void write(String path, byte[] bytes) {
+      await(files.write(path, bytes));
+    }
+
+    @Override
     public String output() {
       return target;
     }

@@ -24,6 +24,11 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class SplitPlan {
 
+  /** A job with this parameter gets the same tasks on every cluster. */
+  public static final String FIXED = "job.stage.fixed-splits";
+
+  private static final int FIXED_SLOTS = 16;
+
   /** A task's own cost, in bytes of input. Less is not worth a task just to fill a slot. */
   private static final long LEAST_SPLIT = 4 << 20;
 
@@ -55,12 +60,13 @@ public final class SplitPlan {
   /**
    * Makes the plan.
    *
-   * @param slots how many tasks can run at once
+   * @param ofCluster how many tasks can run at once
    * @param mayShare whether all workers and the file system know {@link FileList}s
    */
-  public SplitPlan(JobSpec job, List<Entry> files, int slots, boolean mayShare) {
+  public SplitPlan(JobSpec job, List<Entry> files, int ofCluster, boolean mayShare) {
     this.job = job;
     this.files = files;
+    int slots = job.parameters().containsKey(FIXED) ? FIXED_SLOTS : ofCluster;
     splitBytes = job.splitBytes() > 0 ? job.splitBytes() : fillingSlots(files, slots);
     long small = files.stream().filter(this::isSmall).count();
     filesPerTask =

@@ -55,6 +55,20 @@ public final class Readers {
     };
   }
 
+  /** Reads a whole local file of pairs, which is not packed. */
+  @InternalApi
+  public static <K, V> RecordReader<K, V> pairs(
+      Path file, Codec<K> keys, Codec<V> values, Parameters parameters) {
+    long length = file.toFile().length();
+    return new PairsReader<>(
+        open(file),
+        new Split(file.toString(), 0, length, length),
+        keys,
+        values,
+        InputParameters.maxRecord(parameters),
+        new BadInput(file.toString(), false));
+  }
+
   private static InputStream open(Path file) {
     try {
       return Files.newInputStream(file);

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.sort;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import org.apache.pekko.annotation.InternalApi;
 
 /** A hash of a key's bytes that is the same in all JVMs, on all machines. */
 public final class KeyHash {
@@ -17,12 +18,19 @@ public final class KeyHash {
 
   /** Of the first bytes of the array. */
   public static int of(byte[] bytes, int length) {
+    return of(bytes, 0, length);
+  }
+
+  /** Of a range of the array. */
+  @InternalApi
+  public static int of(byte[] bytes, int from, int length) {
     long hash = length;
-    int at = 0;
-    for (; at <= length - 8; at += 8) {
+    int end = from + length;
+    int at = from;
+    for (; at <= end - 8; at += 8) {
       hash = mix(hash ^ (long) LONG.get(bytes, at));
     }
-    long rest = rest(bytes, at, length - at);
+    long rest = rest(bytes, at, end - at);
     // The lower half of a product depends on the lower halves of its factors alone, so one mix
     // would leave some bytes of the key without a say.
     return (int) (mix(mix(hash ^ rest)) >>> 32);

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * With which types a class implements a generic interface: {@code class Sum<K> implements
@@ -31,6 +32,12 @@ public final class TypeArguments {
           implementation.getName() + " does not implement " + contract.getName());
     }
     return new TypeArguments(arguments);
+  }
+
+  /** A generic class with these arguments. */
+  @InternalApi
+  public static Type generic(Class<?> raw, List<Type> arguments) {
+    return new Generic(raw, arguments);
   }
 
   private static Type[] search(Type type, Class<?> contract, Map<TypeVariable<?>, Type> known) {

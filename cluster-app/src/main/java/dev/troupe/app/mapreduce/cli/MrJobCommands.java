@@ -80,7 +80,7 @@ final class MrJobCommands {
     /** Called once; it may add to {@link #parameters} and {@link #files}. */
     abstract JobRequest request();
 
-    private JobRequest checkedRequest() {
+    JobRequest checkedRequest() {
       JobRequest request = request();
       SourcesAndTarget.check(spec, request.paths());
       return request;

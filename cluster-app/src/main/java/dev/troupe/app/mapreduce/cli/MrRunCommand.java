@@ -1,8 +1,12 @@
 package dev.troupe.app.mapreduce.cli;
 
+import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.JobRequest;
 import dev.troupe.app.mapreduce.JobSource;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.pipeline.Inputs;
+import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.TemporaryFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,8 +39,14 @@ final class MrRunCommand extends MrJobCommands.Start {
   @Option(
       names = "--job",
       paramLabel = "CLASS",
-      description = "The class that implements Job or Chain (default: the source file's).")
+      description =
+          "The class that implements Pipeline, Job or Chain (default: the source file's).")
   private String name;
+
+  @Option(
+      names = "--explain",
+      description = "Print a pipeline's stages, and run nothing. It needs no cluster.")
+  private boolean explain;
 
   @Parameters(
       paramLabel = "PATH",
@@ -51,7 +62,7 @@ final class MrRunCommand extends MrJobCommands.Start {
           spec.commandLine(),
           "Name a .java file, or --jar and --job, and then the inputs and the output folder.");
     } else if (jar != null) {
-      return super.execute();
+      return explain ? printStages() : super.execute();
     }
     try (TemporaryFolder folder = TemporaryFolder.named("troupe-source-")) {
       Path source = Path.of(paths.remove(0));
@@ -66,8 +77,29 @@ final class MrRunCommand extends MrJobCommands.Start {
                         new InvalidJobException(
                             source + " has no class of its own name; name one with --job"));
       }
-      return super.execute();
+      return explain ? printStages() : super.execute();
     }
+  }
+
+  private int printStages() throws IOException {
+    JobRequest request = checkedRequest();
+    try (JobLoader loader = JobLoader.of(request.jars())) {
+      if (!(loader.chain(name).orElse(null) instanceof Pipeline pipeline)) {
+        throw new InvalidJobException("--explain needs a Pipeline, and " + name + " is none");
+      }
+      var given = new dev.troupe.mapreduce.api.Parameters(parameters);
+      List<String> lines =
+          loader.<List<String>, RuntimeException, RuntimeException>call(
+              name,
+              () ->
+                  Inputs.plan(pipeline, request.inputs().size(), given).explain(request.inputs()));
+      if (json) {
+        print(Map.of("stages", lines));
+      } else {
+        lines.forEach(out()::println);
+      }
+    }
+    return ExitCode.OK;
   }
 
   @Override

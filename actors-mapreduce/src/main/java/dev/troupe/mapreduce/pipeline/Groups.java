@@ -1,0 +1,53 @@
+package dev.troupe.mapreduce.pipeline;
+
+import dev.troupe.mapreduce.pipeline.aggregate.ResultRow;
+import dev.troupe.mapreduce.pipeline.operator.GroupKey;
+import dev.troupe.mapreduce.pipeline.operator.OrderedRows;
+import dev.troupe.mapreduce.pipeline.type.RowType;
+import dev.troupe.mapreduce.pipeline.type.Site;
+import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import java.util.List;
+
+/**
+ * The rows of a table, by their keys. A group may be larger than memory, and so may their number.
+ */
+public final class Groups<K, T> {
+  private final Table<T> table;
+  private final GroupKey key;
+
+  Groups(Table<T> table, GroupKey key) {
+    this.table = table;
+    this.key = key;
+  }
+
+  /** A row for each group, made of its key and its aggregate. */
+  public <V, R> Table<R> aggregate(Aggregate<T, V> aggregate, Fn2<K, V, R> result) {
+    return table.aggregated(
+        key, List.of(aggregate.aggregator()), ResultRow.function(UserFunction.of(result)));
+  }
+
+  /**
+   * A record for each group.
+   *
+   * @param result its components are the key, or those of the key's record, and then the aggregates
+   */
+  @SafeVarargs
+  @SuppressWarnings("varargs") // The array is only read.
+  public final <R extends Record> Table<R> aggregate(
+      Class<R> result, Aggregate<T, ?>... aggregates) {
+    return table.aggregated(key, result, List.of(aggregates));
+  }
+
+  /** The first rows of each group in this order. */
+  public Table<T> top(int count, Ordering<T> order) {
+    RowType type = table.node().type();
+    return table.shuffled(OrderedRows.top(type, key, order.key(), count, Site.ofCaller()), type);
+  }
+
+  /** Shows a function each group's rows in this order, as for running totals or sessions. */
+  public <R> Table<R> inOrder(Ordering<T> order, Class<R> result, GroupFn<K, T, R> function) {
+    return table.shuffled(
+        OrderedRows.groups(table.node().type(), key, order.key(), UserFunction.of(function)),
+        RowType.of(result));
+  }
+}

@@ -1,0 +1,35 @@
+package dev.troupe.mapreduce.pipeline;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.pipeline.run.ListRun;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs a pipeline on lists, for its unit test. It has the same stages and checks as on a cluster.
+ */
+public final class InMemory {
+  private InMemory() {}
+
+  /**
+   * The rows that the pipeline would write. Only a sort or a top defines their order.
+   *
+   * @param inputs records, or strings for an input of lines
+   * @throws InvalidJobException for a mistake in the pipeline
+   */
+  public static List<Object> run(Pipeline pipeline, List<?>... inputs) {
+    return run(pipeline, Map.of(), inputs);
+  }
+
+  /** Runs it with the parameters that {@code -D} would set. */
+  public static List<Object> run(
+      Pipeline pipeline, Map<String, String> parameters, List<?>... inputs) {
+    Parameters given = new Parameters(parameters);
+    return ListRun.run(
+        Inputs.plan(pipeline, inputs.length, given),
+        List.of(inputs),
+        given,
+        pipeline.getClass().getClassLoader());
+  }
+}

@@ -1,0 +1,24 @@
+package dev.troupe.mapreduce.pipeline.aggregate;
+
+import dev.troupe.mapreduce.task.type.ByteSink;
+import dev.troupe.mapreduce.task.type.ByteSource;
+
+/** The state of one aggregate for one group. */
+interface Accumulator {
+
+  /** Takes a row, on the map side. */
+  void add(Object row);
+
+  /** Writes the state, so that its end is seen from its bytes. */
+  void write(ByteSink out);
+
+  /** Takes the state of later rows, on the reduce side. */
+  void merge(ByteSource in);
+
+  /** Takes a value that was sent through a {@link Scope.Channel}, after all states. */
+  default void receive(ByteSource value) {
+    throw new IllegalStateException(getClass().getName() + " has sent no value");
+  }
+
+  Object result();
+}

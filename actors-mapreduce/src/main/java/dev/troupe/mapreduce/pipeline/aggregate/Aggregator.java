@@ -1,0 +1,22 @@
+package dev.troupe.mapreduce.pipeline.aggregate;
+
+import dev.troupe.mapreduce.pipeline.type.RowType;
+import java.io.Serializable;
+import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
+
+/** An aggregate as the plan holds it. */
+@InternalApi
+public abstract class Aggregator implements Serializable {
+  private static final long serialVersionUID = 1;
+
+  Aggregator() {}
+
+  abstract RowType result();
+
+  /** Throws the user's mistake if it cannot aggregate such rows. */
+  void check(RowType rows) {}
+
+  /** Makes an accumulator for each group of one task. */
+  abstract Supplier<Accumulator> open(RowType rows, Scope scope);
+}

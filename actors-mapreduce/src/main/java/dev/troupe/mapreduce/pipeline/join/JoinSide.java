@@ -1,0 +1,74 @@
+package dev.troupe.mapreduce.pipeline.join;
+
+import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.pipeline.type.RowType;
+import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.type.ByteSink;
+import dev.troupe.mapreduce.task.type.Codec;
+import dev.troupe.mapreduce.task.type.RecordAccess;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
+
+/** One table of a join, and its key. */
+@InternalApi
+public record JoinSide(RowType rows, UserFunction key) implements Serializable {
+
+  /** Appends a key's bytes, and tells whether it has no missing part. */
+  interface KeyWriter {
+    boolean write(Object value, ByteSink out);
+  }
+
+  /** The types whose bytes make a key, one after the other. An int has the bytes of a long. */
+  List<RowType> keyParts() {
+    return parts(key.result().checked(key.site(), "the key")).toList();
+  }
+
+  private Stream<RowType> parts(RowType type) {
+    if (type.isOptional()) {
+      return parts(type.element());
+    } else if (type.raw().isRecord()) {
+      if (!type.arguments().isEmpty()) {
+        throw key.site().mistake("a join's key cannot be the generic record " + type);
+      }
+      return type.components().stream().flatMap(this::parts);
+    }
+    return type.raw() == Nothing.class
+        ? Stream.empty()
+        : Stream.of(type.raw() == Integer.class ? RowType.of(Long.class) : type);
+  }
+
+  /** Writes the key of a row. */
+  KeyWriter keyWriter() {
+    Function<Object, Object> code = key.as();
+    KeyWriter ofKey = writer(key.result());
+    return (row, out) -> ofKey.write(key.nonNull(code.apply(row)), out);
+  }
+
+  private KeyWriter writer(RowType type) {
+    if (type.isOptional()) {
+      KeyWriter element = writer(type.element());
+      return (value, out) ->
+          ((Optional<?>) value).isPresent() && element.write(((Optional<?>) value).get(), out);
+    } else if (type.raw().isRecord()) {
+      RecordAccess access = RecordAccess.of(type.raw());
+      List<KeyWriter> components = type.components().stream().map(this::writer).toList();
+      return (value, out) -> {
+        for (int i = 0; i < components.size(); i++) {
+          if (!components.get(i).write(key.nonNull(access.get(value, i)), out)) {
+            return false;
+          }
+        }
+        return true;
+      };
+    }
+    Codec<Object> codec = type.keyCodec();
+    return (value, out) -> {
+      codec.writePart(value, out);
+      return true;
+    };
+  }
+}

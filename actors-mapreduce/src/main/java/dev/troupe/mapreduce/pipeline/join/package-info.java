@@ -1,0 +1,2 @@
+/** Hash joins: bucket by bucket after a shuffle, or against a broadcast table. */
+package dev.troupe.mapreduce.pipeline.join;

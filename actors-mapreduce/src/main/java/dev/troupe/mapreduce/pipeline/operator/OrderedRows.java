@@ -1,0 +1,197 @@
+package dev.troupe.mapreduce.pipeline.operator;
+
+import dev.troupe.mapreduce.pipeline.GroupFn;
+import dev.troupe.mapreduce.pipeline.type.RowType;
+import dev.troupe.mapreduce.pipeline.type.Site;
+import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.type.ByteSink;
+import dev.troupe.mapreduce.task.type.ByteSource;
+import dev.troupe.mapreduce.task.type.Codec;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.PriorityQueue;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The shuffle that sorts rows within their groups. A sort has one group, a top keeps the first rows
+ * of each, and a distinct is the first row of each group of equal rows.
+ *
+ * @param limit how many rows of each group are kept
+ * @param function takes each group's rows; null if they pass as they are
+ */
+@InternalApi
+public record OrderedRows(
+    RowType rows,
+    GroupKey key,
+    SortKey order,
+    long limit,
+    UserFunction function,
+    Partitioning partitioning,
+    String describe)
+    implements Shuffle {
+  private static final long ALL = Long.MAX_VALUE;
+
+  /** Of a queue, and of each array in it beside its bytes. */
+  private static final int QUEUE_BYTES = 112;
+
+  private static final int ARRAY_BYTES = 32;
+
+  /** All rows in one order. */
+  public static Shuffle sort(RowType rows, SortKey order, Site site) {
+    return of(rows, GroupKey.NONE, order, ALL, null, Partitioning.RANGE, "sort", site);
+  }
+
+  /** All rows in one file, as they come. */
+  public static Shuffle gather(RowType rows, Site site) {
+    return of(rows, GroupKey.NONE, SortKey.NONE, ALL, null, Partitioning.SINGLE, "broadcast", site);
+  }
+
+  /** One of each set of equal rows. */
+  public static Shuffle distinct(RowType rows, Site site) {
+    GroupKey whole = new GroupKey(null, rows);
+    return of(rows, whole, SortKey.NONE, 1, null, Partitioning.HASH, "distinct", site);
+  }
+
+  /** The first rows of each group. */
+  public static Shuffle top(RowType rows, GroupKey key, SortKey order, int count, Site site) {
+    if (count < 1) {
+      throw site.mistake("top takes at least 1 row, not " + count);
+    }
+    Partitioning partitioning = key.isNone() ? Partitioning.SINGLE : Partitioning.HASH;
+    return of(rows, key, order, count, null, partitioning, "top " + count, site);
+  }
+
+  /** The results of a function that sees each group. */
+  public static Shuffle groups(RowType rows, GroupKey key, SortKey order, UserFunction function) {
+    return of(rows, key, order, ALL, function, Partitioning.HASH, "inOrder", function.site());
+  }
+
+  private static Shuffle of(
+      RowType rows,
+      GroupKey key,
+      SortKey order,
+      long limit,
+      UserFunction function,
+      Partitioning partitioning,
+      String name,
+      Site site) {
+    rows.checked(site, "the rows");
+    return new OrderedRows(rows, key, order, limit, function, partitioning, name + " at " + site);
+  }
+
+  @Override
+  public Sink sender(int table, Task task) {
+    return new Sender(this, task);
+  }
+
+  /** The orders of the best rows that one task has sent for a group, with the worst in front. */
+  private record Group(ShuffleKey key, PriorityQueue<byte[]> best) {}
+
+  /** Leaves out each row that cannot be among its group's first, as enough better ones are sent. */
+  private static final class Sender implements Sink {
+    private final long limit;
+    private final Task task;
+    private final GroupTable<Group> groups;
+    private final BiConsumer<Object, ByteSink> order;
+    private final Codec<Object> codec;
+    private final ByteSink bytes;
+
+    Sender(OrderedRows shuffle, Task task) {
+      this.task = task;
+      limit = shuffle.limit;
+      groups = new GroupTable<>(shuffle.key, task, this::newGroup);
+      order = shuffle.order.writer();
+      codec = shuffle.rows.codec();
+      bytes = task.newSink();
+    }
+
+    private Group newGroup(byte[] key) {
+      groups.charge(QUEUE_BYTES);
+      return new Group(
+          new ShuffleKey(key, ShuffleKey.none()),
+          new PriorityQueue<>(1, (one, other) -> Arrays.compareUnsigned(other, one)));
+    }
+
+    @Override
+    public void accept(Object row) {
+      Group group = groups.of(row);
+      bytes.clear();
+      order.accept(row, bytes);
+      if (group.best.size() == limit && !isBefore(group.best.element())) {
+        return;
+      }
+      byte[] place = bytes.toBytes();
+      if (limit != ALL) {
+        remember(group.best, place);
+      }
+      bytes.clear();
+      codec.write(row, bytes);
+      task.emit(new ShuffleKey(group.key.group(), place), bytes.toBytes());
+      if (groups.isFull()) {
+        groups.drain(sent -> {});
+      }
+    }
+
+    private boolean isBefore(byte[] worst) {
+      return Arrays.compareUnsigned(bytes.array(), 0, bytes.length(), worst, 0, worst.length) < 0;
+    }
+
+    private void remember(PriorityQueue<byte[]> best, byte[] place) {
+      best.add(place);
+      groups.charge(
+          best.size() > limit ? place.length - best.remove().length : place.length + ARRAY_BYTES);
+    }
+  }
+
+  @Override
+  public Receiver receiver(Consumer<Object> next, Task task) {
+    Codec<Object> codec = rows.codec();
+    if (function == null) {
+      return (group, values) -> {
+        for (long count = 0; count < limit && values.hasNext(); count++) {
+          next.accept(codec.read(new ByteSource(values.next())));
+        }
+      };
+    }
+    Codec<Object> keys = key.type().keyCodec();
+    GroupFn<Object, Object, Object> code = function.as();
+    return (group, values) ->
+        code.apply(
+            keys.read(new ByteSource(group.group())),
+            new Decoded(values, codec)::once,
+            row -> next.accept(function.nonNull(row)));
+  }
+
+  /** The rows of one group. */
+  private static final class Decoded implements Iterator<Object> {
+    private final Iterator<byte[]> values;
+    private final Codec<Object> codec;
+    private boolean taken;
+
+    Decoded(Iterator<byte[]> values, Codec<Object> codec) {
+      this.values = values;
+      this.codec = codec;
+    }
+
+    Iterator<Object> once() {
+      if (taken) {
+        throw new IllegalStateException(
+            "you can go through a group's rows only once; keep those that you need again");
+      }
+      taken = true;
+      return this;
+    }
+
+    @Override
+    public boolean hasNext() {
+      return values.hasNext();
+    }
+
+    @Override
+    public Object next() {
+      return codec.read(new ByteSource(values.next()));
+    }
+  }
+}

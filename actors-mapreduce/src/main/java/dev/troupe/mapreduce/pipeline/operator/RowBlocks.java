@@ -1,0 +1,54 @@
+package dev.troupe.mapreduce.pipeline.operator;
+
+import dev.troupe.mapreduce.pipeline.type.RowType;
+import dev.troupe.mapreduce.task.type.ByteSink;
+import dev.troupe.mapreduce.task.type.ByteSource;
+import dev.troupe.mapreduce.task.type.Codec;
+import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Packs rows into blocks for a later stage, so that the engine handles few pairs. */
+@InternalApi
+public final class RowBlocks implements Sink {
+  private static final int BLOCK_BYTES = 16 << 10;
+
+  private final Codec<Object> codec;
+  private final Task task;
+  private final ByteSink block;
+
+  /** Emits blocks of such rows. */
+  public RowBlocks(RowType rows, Task task) {
+    this.task = task;
+    codec = rows.codec();
+    block = task.newSink();
+  }
+
+  /** Passes on the rows of each block that it is given. */
+  public static Consumer<byte[]> reader(RowType rows, Consumer<Object> next) {
+    Codec<Object> codec = rows.codec();
+    return block -> {
+      ByteSource in = new ByteSource(block);
+      while (in.remaining() > 0) {
+        in.next();
+        next.accept(codec.readPart(in));
+      }
+    };
+  }
+
+  @Override
+  public void accept(Object row) {
+    block.put(0); // a record without components has no bytes of its own
+    codec.writePart(row, block);
+    if (block.length() >= BLOCK_BYTES) {
+      finish();
+    }
+  }
+
+  @Override
+  public void finish() {
+    if (block.length() > 0) {
+      task.emit(new ShuffleKey(ShuffleKey.none(), ShuffleKey.none()), block.toBytes());
+      block.clear();
+    }
+  }
+}

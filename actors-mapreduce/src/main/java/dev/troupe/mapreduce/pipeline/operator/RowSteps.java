@@ -1,0 +1,70 @@
+package dev.troupe.mapreduce.pipeline.operator;
+
+import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The steps that only call the user's function. */
+@InternalApi
+public final class RowSteps {
+  private RowSteps() {}
+
+  /** Keeps some rows. */
+  @InternalApi
+  public record Filtering(UserFunction test) implements Step {
+    @Override
+    public Consumer<Object> before(Consumer<Object> next, Task task) {
+      Predicate<Object> code = test.as();
+      return row -> {
+        if (code.test(row)) {
+          next.accept(row);
+        }
+      };
+    }
+
+    @Override
+    public String describe() {
+      return "filter at " + test.site();
+    }
+  }
+
+  /** Makes one row of each. */
+  @InternalApi
+  public record Mapping(UserFunction function) implements Step {
+    @Override
+    public Consumer<Object> before(Consumer<Object> next, Task task) {
+      Function<Object, Object> code = function.as();
+      return row -> next.accept(function.nonNull(code.apply(row)));
+    }
+
+    @Override
+    public String describe() {
+      return "map at " + function.site();
+    }
+  }
+
+  /** Makes any number of rows of each. */
+  @InternalApi
+  public record FlatMapping(UserFunction function) implements Step {
+    @Override
+    public Consumer<Object> before(Consumer<Object> next, Task task) {
+      Function<Object, Object> code = function.as();
+      return row -> {
+        int count = 0;
+        for (Object made : (Iterable<?>) function.nonNull(code.apply(row))) {
+          next.accept(function.nonNull(made));
+          if (++count % Task.ROWS_BETWEEN_SIGNS == 0) {
+            task.alive();
+          }
+        }
+      };
+    }
+
+    @Override
+    public String describe() {
+      return "flatMap at " + function.site();
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package dev.troupe.mapreduce.pipeline.operator;
+
+import java.io.Serializable;
+import java.util.Iterator;
+import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
+
+/** An operator that brings rows together, and so is the middle of a stage. */
+@InternalApi
+public interface Shuffle extends Serializable {
+
+  /** How groups are divided among reduce tasks. */
+  @InternalApi
+  enum Partitioning {
+    HASH,
+    /** The group is a bucket's number, and each task gets as many of them. */
+    BUCKET,
+    /** By ranges of the order; there are no groups. */
+    RANGE,
+    SINGLE
+  }
+
+  /** The reduce side. */
+  @InternalApi
+  interface Receiver {
+
+    /** Takes the values of one group; it need not read them all. */
+    void group(ShuffleKey key, Iterator<byte[]> values);
+
+    /** Called after the last group. */
+    default void finish() {}
+  }
+
+  /** The map side, which makes pairs of the rows of one of the operator's tables. */
+  Sink sender(int table, Task task);
+
+  /** The reduce side, which passes its rows on. */
+  Receiver receiver(Consumer<Object> next, Task task);
+
+  /** How its groups are divided. */
+  Partitioning partitioning();
+
+  /** A line for {@code --explain}, and the name of its stage. */
+  String describe();
+}

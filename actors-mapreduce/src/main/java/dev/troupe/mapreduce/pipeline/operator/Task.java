@@ -1,0 +1,38 @@
+package dev.troupe.mapreduce.pipeline.operator;
+
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.input.InputParameters;
+import dev.troupe.mapreduce.task.type.ByteSink;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The task that an operator runs in. */
+@InternalApi
+public interface Task {
+  /** How many rows an operator may make of one before it calls {@link #alive}. */
+  int ROWS_BETWEEN_SIGNS = 4096;
+
+  /** Sends a pair to the shuffle, or to the file that a later stage reads. */
+  void emit(ShuffleKey key, byte[] value);
+
+  /** Adds a row to the pipeline's result. */
+  void write(Object row);
+
+  /** Shows the {@link RowBlocks} that this earlier stage has written for a broadcast. */
+  void broadcast(int stage, Consumer<byte[]> blocks);
+
+  /** A folder for files that do not outlive the attempt. */
+  Path scratch();
+
+  /** The job's parameters. */
+  Parameters parameters();
+
+  /** Says that the task is still at work. */
+  void alive();
+
+  /** An empty buffer for one key or row. */
+  default ByteSink newSink() {
+    return new ByteSink(InputParameters.maxRecord(parameters()));
+  }
+}

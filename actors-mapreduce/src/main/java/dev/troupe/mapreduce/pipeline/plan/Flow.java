@@ -1,0 +1,58 @@
+package dev.troupe.mapreduce.pipeline.plan;
+
+import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
+import dev.troupe.mapreduce.pipeline.operator.Sink;
+import dev.troupe.mapreduce.pipeline.operator.Step;
+import dev.troupe.mapreduce.pipeline.operator.Task;
+import java.io.Serializable;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Steps that are fused, and the destination of their rows. */
+@InternalApi
+public record Flow(List<Step> steps, Destination end) implements Serializable {
+
+  /** A flow at work in one task. */
+  @InternalApi
+  public static final class Running {
+    private final Sink end;
+    private final Consumer<Object> first;
+    private long rows;
+
+    private Running(Flow flow, Task task) {
+      end = flow.end.open(task);
+      Consumer<Object> next =
+          row -> {
+            rows++;
+            end.accept(row);
+          };
+      for (int i = flow.steps.size() - 1; i >= 0; i--) {
+        next = flow.steps.get(i).before(next, task);
+      }
+      first = next;
+    }
+
+    /** Takes the flow's rows. */
+    public Consumer<Object> input() {
+      return first;
+    }
+
+    /** Ends the flow, and tells how many rows have reached its destination. */
+    public long finish() {
+      end.finish();
+      return rows;
+    }
+  }
+
+  /** Begins it in a task. */
+  public Running open(Task task) {
+    return new Running(this, task);
+  }
+
+  /** Its joins with broadcast tables. */
+  public Stream<BroadcastJoin> broadcasts() {
+    return steps.stream().filter(BroadcastJoin.class::isInstance).map(BroadcastJoin.class::cast);
+  }
+}

@@ -1,0 +1,107 @@
+package dev.troupe.mapreduce.pipeline.plan;
+
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.filter.RowFilter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.ObjectStreamClass;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The stages of a pipeline, in the order in which they run. The last one writes the result. */
+@InternalApi
+public record Plan(String name, List<Stage> stages) implements Serializable {
+
+  /** The inputs that it reads, once for each type. */
+  public List<Node.Source> sources() {
+    return stages.stream()
+        .flatMap(stage -> stage.feeds().stream())
+        .map(Stage.Feed::origin)
+        .filter(Node.Source.class::isInstance)
+        .map(Node.Source.class::cast)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The plan with the values that its functions have captured, so that all attempts see the same.
+   */
+  public byte[] toBytes() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+      out.writeObject(this);
+    } catch (IOException e) {
+      throw new InvalidJobException(name + " cannot be serialized for its tasks: " + e, e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Reads a plan whose functions are classes of this loader. Only a job's own task may do that. */
+  public static Plan of(byte[] bytes, ClassLoader loader) {
+    try (ObjectInputStream in =
+        new ObjectInputStream(new ByteArrayInputStream(bytes)) {
+          @Override
+          protected Class<?> resolveClass(ObjectStreamClass type)
+              throws IOException, ClassNotFoundException {
+            try {
+              return Class.forName(type.getName(), false, loader);
+            } catch (ClassNotFoundException notTheJobs) {
+              return super.resolveClass(type);
+            }
+          }
+        }) {
+      return (Plan) in.readObject();
+    } catch (IOException | ClassNotFoundException e) {
+      throw new InvalidJobException(
+          "the pipeline's plan cannot be read, so this worker has other classes than the submitter: "
+              + e,
+          e);
+    }
+  }
+
+  /** The lines of {@code --explain}. */
+  public List<String> explain(List<String> inputs) {
+    List<String> lines = new ArrayList<>();
+    for (Stage stage : stages) {
+      lines.add("stage %s of %s: %s".formatted(stage.number(), stages.size(), stage.describe()));
+      for (Stage.Feed feed : stage.feeds()) {
+        lines.add("  " + origin(feed, inputs));
+        if (feed.flow() != null) {
+          addSteps(feed.flow(), stage.shuffle() == null, lines);
+        }
+      }
+      if (stage.shuffle() != null) {
+        lines.add("  after the shuffle");
+        addSteps(stage.after(), true, lines);
+      }
+    }
+    return lines;
+  }
+
+  private static String origin(Stage.Feed feed, List<String> inputs) {
+    if (!(feed.origin() instanceof Node.Source source)) {
+      return "read the output of stage " + ((Stage.Earlier) feed.origin()).stage();
+    }
+    List<String> columns = feed.declared().stream().map(RowFilter.Term::column).distinct().toList();
+    return "read %s as %s%s"
+        .formatted(
+            inputs.get(source.position()),
+            source.kind() == InputKind.TEXT ? "lines" : source.type(),
+            columns.isEmpty()
+                ? ""
+                : ", skipping folders and row groups by " + String.join(", ", columns));
+  }
+
+  private static void addSteps(Flow flow, boolean withEnd, List<String> lines) {
+    flow.steps().forEach(step -> lines.add("    " + step.describe()));
+    if (withEnd) {
+      lines.add("    " + flow.end().describe());
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package dev.troupe.mapreduce.pipeline.run;
+
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
+import dev.troupe.mapreduce.pipeline.plan.Destination;
+import dev.troupe.mapreduce.pipeline.plan.Flow;
+import dev.troupe.mapreduce.pipeline.plan.Node;
+import dev.troupe.mapreduce.pipeline.plan.Plan;
+import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.task.ChainRun;
+import dev.troupe.mapreduce.task.Counters;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Runs a plan as a chain, and adds up its stages' counters. */
+@InternalApi
+public final class PipelineRun {
+  /** Fewer bytes are sorted by one task, which needs no sample. */
+  private static final long SMALL_SORT_BYTES = 32 << 20;
+
+  /** Smaller outputs wait for the chain's end, as a deletion would only hold up the next stage. */
+  private static final long LARGE_OUTPUT_BYTES = 64 << 20;
+
+  private final Plan plan;
+  private final ChainRun chain;
+  private final Map<Integer, Steps.Step> done = new TreeMap<>();
+  private final SortedMap<String, Long> summary = new TreeMap<>();
+
+  private PipelineRun(Plan plan, ChainRun chain) {
+    this.plan = plan;
+    this.chain = chain;
+  }
+
+  /** Returns the last stage, once it has ended. */
+  public static Steps.Step run(Plan plan, Steps steps) throws InterruptedException {
+    if (!(steps instanceof ChainRun chain)) {
+      throw new InvalidJobException("a pipeline needs the Steps that Troupe gives to a chain");
+    }
+    return new PipelineRun(plan, chain).run();
+  }
+
+  private Steps.Step run() throws InterruptedException {
+    byte[] bytes = plan.toBytes();
+    checkResult();
+    plan.sources().forEach(this::check);
+    String path = chain.save(bytes);
+    Steps.Step last = null;
+    for (Stage stage : plan.stages()) {
+      checkBroadcasts(stage);
+      long begun = System.nanoTime();
+      StageJob job = new StageJob(plan, stage, path, done, isSmallSort(stage));
+      last = chain.runWith(job, inputs(stage), job.inherited(chain.parameters()));
+      done.put(stage.number(), last);
+      count(stage, last, Duration.ofNanos(System.nanoTime() - begun));
+      deleteUnneeded(stage);
+    }
+    return chain.summarized(last, plan.name(), summary);
+  }
+
+  /** The last job would find a wrong parameter or folder column only after all others have run. */
+  private void checkResult() {
+    Stage last = plan.stages().get(plan.stages().size() - 1);
+    Destination.Result result = (Destination.Result) last.end();
+    try {
+      StageJob.checkOutput(result, chain.backend().output(), chain.parameters());
+    } catch (InvalidJobException | IllegalArgumentException e) {
+      throw result.site().mistake(e.getMessage(), e);
+    }
+  }
+
+  private void check(Node.Source source) {
+    try {
+      chain
+          .backend()
+          .checkInput(
+              chain.inputs().get(source.position()),
+              source.kind() == InputKind.TABLE
+                  ? Optional.of(source.type().raw())
+                  : Optional.empty(),
+              chain.parameters().asMap());
+    } catch (InvalidJobException e) {
+      throw source.site().mistake(e.getMessage(), e);
+    }
+  }
+
+  private List<String> inputs(Stage stage) {
+    return stage.feeds().stream()
+        .map(
+            feed ->
+                feed.origin() instanceof Stage.Earlier earlier
+                    ? done.get(earlier.stage()).folder()
+                    : chain.inputs().get(((Node.Source) feed.origin()).position()))
+        .toList();
+  }
+
+  private long bytesOf(int stage) {
+    return done.get(stage).counter(Counters.REDUCE_OUTPUT_BYTES);
+  }
+
+  private boolean isSmallSort(Stage stage) {
+    long bytes = 0;
+    for (Stage.Feed feed : stage.feeds()) {
+      if (!(feed.origin() instanceof Stage.Earlier earlier)) {
+        return false;
+      }
+      bytes += bytesOf(earlier.stage());
+    }
+    return bytes < SMALL_SORT_BYTES;
+  }
+
+  /** A task runs one flow, and holds all its broadcast tables. */
+  private void checkBroadcasts(Stage stage) {
+    long limit = StageJob.broadcastLimit(chain.parameters());
+    for (Flow flow : stage.flows()) {
+      long memory = 0;
+      for (BroadcastJoin join : flow.broadcasts().toList()) {
+        long rows = done.get(join.stage()).counter(StageJob.ROWS_OUT);
+        memory += BroadcastJoin.memory(rows, bytesOf(join.stage()));
+        if (memory > limit) {
+          throw BroadcastJoin.tooLarge(join.join().site(), limit);
+        }
+      }
+    }
+  }
+
+  /**
+   * The engine's records are blocks and partial states here, so its counts of them are left out.
+   */
+  private void count(Stage stage, Steps.Step step, Duration time) {
+    String number =
+        String.format(
+            Locale.ROOT,
+            "%" + String.valueOf(plan.stages().size()).length() + "s",
+            String.valueOf(stage.number()));
+    step.counters()
+        .forEach(
+            (name, value) -> {
+              if (name.equals(StageJob.ROWS_IN) || name.equals(StageJob.ROWS_OUT)) {
+                summary.put("stage " + number + " " + name, value);
+              } else if (!name.matches("(map|combine|reduce) (in|out)put .*")) {
+                summary.merge(name, value, Long::sum);
+              }
+            });
+    summary.put("stage " + number + " milliseconds", time.toMillis());
+  }
+
+  private void deleteUnneeded(Stage ended) throws InterruptedException {
+    Set<Integer> needed =
+        plan.stages().stream()
+            .skip(ended.number())
+            .flatMap(Stage::needs)
+            .collect(Collectors.toSet());
+    for (int earlier : ended.needs().distinct().toList()) {
+      if (!needed.contains(earlier) && bytesOf(earlier) >= LARGE_OUTPUT_BYTES) {
+        chain.delete(done.get(earlier));
+      }
+    }
+  }
+}

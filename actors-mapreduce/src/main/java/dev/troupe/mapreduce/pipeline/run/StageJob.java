@@ -1,0 +1,197 @@
+package dev.troupe.mapreduce.pipeline.run;
+
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobBuilder;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.api.Partitioner;
+import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.jobs.RangePartitioner;
+import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
+import dev.troupe.mapreduce.pipeline.join.BucketJoin;
+import dev.troupe.mapreduce.pipeline.operator.Shuffle;
+import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
+import dev.troupe.mapreduce.pipeline.plan.Destination;
+import dev.troupe.mapreduce.pipeline.plan.Node;
+import dev.troupe.mapreduce.pipeline.plan.Plan;
+import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.task.LocalRunner;
+import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.files.SplitPlan;
+import dev.troupe.mapreduce.task.filter.RowFilter;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
+import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.OutputColumns;
+import dev.troupe.mapreduce.task.table.RecordColumns;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Describes a stage as an ordinary job.
+ *
+ * @param path of the serialized plan
+ * @param done the earlier stages, by their numbers
+ * @param small whether one task is enough for its input, if it sorts
+ */
+@InternalApi
+public record StageJob(
+    Plan plan, Stage stage, String path, Map<Integer, Steps.Step> done, boolean small)
+    implements Job {
+
+  /** The parameter with the stage's number, counted from 1. */
+  public static final String NUMBER = "job.stage.number";
+
+  /** The parameter with the number of the pipeline's stages. */
+  public static final String COUNT = "job.stage.count";
+
+  /** The counter of the rows that a stage has read. */
+  public static final String ROWS_IN = "rows in";
+
+  /** The counter of the rows that it has passed on. */
+  public static final String ROWS_OUT = "rows out";
+
+  static final String PLAN_FILE = "troupe-pipeline-plan";
+  static final String FEED = "job.stage.feed";
+  static final String INPUT_ROW = "job.stage.input-row";
+  static final String OUTPUT_ROW = "job.stage.output-row";
+
+  private static final String REDUCERS = "job.reducers";
+  private static final int USUAL_REDUCERS = 4;
+  private static final int BUCKETS_PER_REDUCER = 64;
+  private static final int MOST_BUCKETS = 16_384;
+
+  static String broadcastFile(int stage) {
+    return "troupe-broadcast-" + stage;
+  }
+
+  static long broadcastLimit(Parameters parameters) {
+    return (parameters.get("job.heap-megabytes", 256) << 20) / 4;
+  }
+
+  /** Throws what a job with this output would throw when it is described. */
+  static void checkOutput(Destination.Result result, String folder, Parameters parameters) {
+    if (parameters.get(REDUCERS, 1) < 1) {
+      throw new InvalidJobException("a pipeline needs job.reducers of at least 1");
+    }
+    Job writer = job -> writeResult(result, job.mapper(StageMapper.class).mapOnly());
+    JobSpec spec =
+        JobBuilder.describe(writer, List.of("/"), folder, parameters.asMap(), Optional.empty());
+    if (OutputKinds.table(spec).isPresent()) {
+      var unused = new OutputColumns(spec, Nothing.class, result.rows().raw());
+    }
+  }
+
+  private static void writeResult(Destination.Result result, JobBuilder job) {
+    job.output(result.kind()).parameter(OUTPUT_ROW, result.rows().raw().getName());
+    if (!result.foldersBy().isEmpty()) {
+      job.foldersBy(result.foldersBy().toArray(String[]::new));
+    }
+  }
+
+  /** The job's parameters: the user's, where they make sense for this stage. */
+  Map<String, String> inherited(Parameters given) {
+    Map<String, String> all = new TreeMap<>(given.asMap());
+    long buckets = BUCKETS_PER_REDUCER * given.get(REDUCERS, USUAL_REDUCERS);
+    all.put(BucketJoin.BUCKETS, String.valueOf(Math.min(MOST_BUCKETS, buckets)));
+    all.put(BroadcastJoin.LIMIT, String.valueOf(broadcastLimit(given)));
+    if (!(stage.end() instanceof Destination.Result)) {
+      all.keySet().removeIf(name -> name.startsWith("output."));
+      all.put("output.compression", "none");
+    }
+    if (partitioning() == Shuffle.Partitioning.SINGLE) {
+      all.put(REDUCERS, "1");
+    }
+    return all;
+  }
+
+  /** Null in a stage that only maps. */
+  private Shuffle.Partitioning partitioning() {
+    Shuffle.Partitioning own = stage.shuffle() == null ? null : stage.shuffle().partitioning();
+    return own == Shuffle.Partitioning.RANGE && small ? Shuffle.Partitioning.SINGLE : own;
+  }
+
+  @Override
+  public void define(JobBuilder job) {
+    int count = plan.stages().size();
+    job.name(
+            "%s, stage %s of %s: %s"
+                .formatted(plan.name(), stage.number(), count, stage.describe()))
+        .parameter(NUMBER, String.valueOf(stage.number()))
+        .parameter(COUNT, String.valueOf(count))
+        .sideFile(PLAN_FILE, path);
+    for (BroadcastJoin join : stage.broadcasts()) {
+      job.sideFile(
+          broadcastFile(join.stage()),
+          done.get(join.stage()).folder() + "/" + LocalRunner.partName(0));
+    }
+    for (int i = 0; i < stage.feeds().size(); i++) {
+      defineFeed(i, stage.feeds().get(i), job);
+    }
+    if (stage.end() instanceof Destination.Result result) {
+      writeResult(result, job);
+    } else {
+      job.output(OutputKind.PAIRS);
+    }
+    if (stage.shuffle() == null) {
+      // Each map task writes a file of the result, which must not depend on the cluster's size.
+      job.mapOnly().parameter(SplitPlan.FIXED, "true");
+      return;
+    }
+    job.reducer(StageReducer.class);
+    switch (partitioning()) {
+      case RANGE -> job.partitioner(RangePartitioner.class);
+      case BUCKET -> job.partitioner(ByBucket.class).groupByFirst(1);
+      case SINGLE -> job.partitioner(ToFirst.class).groupByFirst(1);
+      case HASH -> job.groupByFirst(1);
+    }
+  }
+
+  private static void defineFeed(int number, Stage.Feed feed, JobBuilder job) {
+    BiConsumer<String, String> own =
+        (name, value) -> job.parameter(MapperInputs.parameter(number, name), value);
+    job.mapper(number, StageMapper.class);
+    own.accept(FEED, String.valueOf(number));
+    if (!(feed.origin() instanceof Node.Source source)) {
+      job.input(number, InputKind.PAIRS);
+      return;
+    }
+    job.input(number, source.kind());
+    if (source.kind() == InputKind.TABLE) {
+      Class<?> row = source.type().raw();
+      own.accept(INPUT_ROW, row.getName());
+      own.accept(
+          TableParameters.COLUMNS + StageMapper.class.getName(),
+          TableParameters.componentList(ColumnNames.of(RecordColumns.of("row", row).children())));
+      List<RowFilter.Term> declared = feed.declared();
+      if (!declared.isEmpty()) {
+        own.accept(RowFilter.PARAMETER, new RowFilter(declared).toParameter());
+      }
+    }
+  }
+
+  /** Deals a join's buckets out in turn, which is more even than a hash of so few. */
+  static final class ByBucket implements Partitioner<ShuffleKey> {
+    @Override
+    public int partition(ShuffleKey key, int partitions) {
+      return ByteBuffer.wrap(key.group()).getInt() % partitions;
+    }
+  }
+
+  /** Saves the hash where there is one task. */
+  static final class ToFirst implements Partitioner<ShuffleKey> {
+    @Override
+    public int partition(ShuffleKey key, int partitions) {
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.troupe.mapreduce.pipeline.run;
+
+import dev.troupe.mapreduce.api.Context;
+import dev.troupe.mapreduce.pipeline.operator.RowBlocks;
+import dev.troupe.mapreduce.pipeline.plan.Flow;
+import dev.troupe.mapreduce.pipeline.plan.Node;
+import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.task.WholeTaskMapper;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Runs one feed of a stage; {@link StageClasses} gives it its types. */
+final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V2> {
+  private final ClassLoader loader;
+  private boolean readsSource;
+  private boolean writesResult;
+
+  /** Null if the input has the shuffle's pairs already. */
+  private Flow.Running flow;
+
+  /** Takes the rows of a source, or the blocks of an earlier stage. */
+  private Consumer<Object> input;
+
+  private long rows;
+
+  StageMapper(ClassLoader loader) {
+    this.loader = loader;
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // The job's types follow the plan.
+  public void begin(Context<K2, V2> context) {
+    StageTask task = new StageTask((Context<Object, Object>) context, null);
+    Stage stage = task.stage(loader);
+    Stage.Feed feed = stage.feeds().get((int) task.parameters().get(StageJob.FEED, 0));
+    writesResult = stage.shuffle() == null;
+    readsSource = feed.origin() instanceof Node.Source;
+    if (feed.flow() == null) {
+      return;
+    }
+    flow = feed.flow().open(task);
+    input = flow.input();
+    if (feed.origin() instanceof Stage.Earlier earlier) {
+      Consumer<byte[]> blocks = RowBlocks.reader(earlier.rows(), flow.input());
+      input = block -> blocks.accept((byte[]) block);
+    }
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // Likewise.
+  public void map(K1 key, V1 value, Context<K2, V2> context) {
+    if (readsSource) {
+      rows++;
+      input.accept(value);
+    } else if (((Optional<?>) key).isEmpty()) {
+      rows += ByteBuffer.wrap((byte[]) value).getLong();
+    } else if (flow != null) {
+      input.accept(value);
+    } else {
+      context.emit(((Optional<K2>) key).get(), (V2) value);
+    }
+  }
+
+  @Override
+  public void end(Context<K2, V2> context) {
+    long passedOn = flow == null ? 0 : flow.finish();
+    context.count(StageJob.ROWS_IN, rows);
+    context.count(StageJob.ROWS_OUT, writesResult ? passedOn : 0);
+  }
+}

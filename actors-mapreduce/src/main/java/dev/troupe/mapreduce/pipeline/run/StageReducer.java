@@ -1,0 +1,60 @@
+package dev.troupe.mapreduce.pipeline.run;
+
+import dev.troupe.mapreduce.api.Context;
+import dev.troupe.mapreduce.api.Reducer;
+import dev.troupe.mapreduce.pipeline.operator.Shuffle;
+import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
+import dev.troupe.mapreduce.pipeline.plan.Destination;
+import dev.troupe.mapreduce.pipeline.plan.Flow;
+import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.task.AttemptScoped;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Runs the reduce side of a stage's shuffle, and the steps behind it. */
+final class StageReducer<K3, V3> implements Reducer<ShuffleKey, byte[], K3, V3>, AttemptScoped {
+  private final ClassLoader loader;
+  private Path scratch;
+  private StageTask task;
+  private Flow.Running flow;
+  private Shuffle.Receiver receiver;
+  private boolean writesResult;
+
+  StageReducer(ClassLoader loader) {
+    this.loader = loader;
+  }
+
+  @Override
+  public void open(AttemptScoped.Scope scope) {
+    scratch = scope.folder();
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // The job's types follow the plan.
+  public void begin(Context<K3, V3> context) {
+    task = new StageTask((Context<Object, Object>) context, scratch);
+    Stage stage = task.stage(loader);
+    writesResult = stage.end() instanceof Destination.Result;
+    flow = stage.after().open(task);
+    receiver = stage.shuffle().receiver(flow.input(), task);
+  }
+
+  @Override
+  public void reduce(ShuffleKey key, Iterable<byte[]> values, Context<K3, V3> context) {
+    receiver.group(key, values.iterator());
+  }
+
+  @Override
+  public void end(Context<K3, V3> context) {
+    receiver.finish();
+    long rows = flow.finish();
+    context.count(StageJob.ROWS_OUT, rows);
+    if (!writesResult) {
+      task.context().emit(Optional.empty(), ByteBuffer.allocate(Long.BYTES).putLong(rows).array());
+    }
+  }
+
+  @Override
+  public void close() {}
+}

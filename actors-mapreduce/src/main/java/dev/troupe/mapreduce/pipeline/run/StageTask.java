@@ -1,0 +1,76 @@
+package dev.troupe.mapreduce.pipeline.run;
+
+import dev.troupe.mapreduce.api.Context;
+import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
+import dev.troupe.mapreduce.pipeline.operator.Task;
+import dev.troupe.mapreduce.pipeline.plan.Plan;
+import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.input.Readers;
+import dev.troupe.mapreduce.task.input.RecordReader;
+import dev.troupe.mapreduce.task.type.Codecs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A map or reduce task, as the operators see it.
+ *
+ * @param scratch null in a map task
+ */
+record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsValue)
+    implements Task {
+
+  StageTask(Context<Object, Object> context, Path scratch) {
+    this(context, scratch, StageClasses.writesRowAsValue(context.parameters()));
+  }
+
+  /** Reads the task's stage. Each task gets functions of its own, as they may hold state. */
+  Stage stage(ClassLoader loader) {
+    try {
+      Plan plan = Plan.of(Files.readAllBytes(context.sideFile(StageJob.PLAN_FILE)), loader);
+      return plan.stages().get((int) parameters().get(StageJob.NUMBER, 0) - 1);
+    } catch (IOException e) {
+      throw FaultException.disk(e);
+    }
+  }
+
+  /** A reduce task's pairs go to a file. */
+  @Override
+  public void emit(ShuffleKey key, byte[] value) {
+    context.emit(scratch == null ? key : Optional.of(key), value);
+  }
+
+  @Override
+  public void write(Object row) {
+    context.emit(rowIsValue ? Nothing.NOTHING : row, rowIsValue ? row : Nothing.NOTHING);
+  }
+
+  @Override
+  public void broadcast(int stage, Consumer<byte[]> blocks) {
+    Path file = context.sideFile(StageJob.broadcastFile(stage));
+    try (RecordReader<Object, Object> pairs =
+        Readers.pairs(
+            file, Codecs.of(StageClasses.STORED_KEY), Codecs.of(byte[].class), parameters())) {
+      while (pairs.next()) {
+        if (((Optional<?>) pairs.key()).isPresent()) {
+          blocks.accept((byte[]) pairs.value());
+        }
+      }
+    }
+  }
+
+  @Override
+  public Parameters parameters() {
+    return context.parameters();
+  }
+
+  @Override
+  public void alive() {
+    context.alive();
+  }
+}

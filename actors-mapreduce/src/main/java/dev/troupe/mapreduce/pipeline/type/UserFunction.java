@@ -1,0 +1,112 @@
+package dev.troupe.mapreduce.pipeline.type;
+
+import dev.troupe.mapreduce.task.type.TypeArguments;
+import java.io.IOException;
+import java.io.NotSerializableException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.io.Serializable;
+import java.lang.invoke.MethodHandleInfo;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A lambda, a method reference or another function of the user, with what can be learned of it.
+ *
+ * @param component the record's component whose accessor it refers to; else null
+ */
+@InternalApi
+public record UserFunction(Object code, RowType result, String component, Site site)
+    implements Serializable {
+
+  /** Looks the function over; throws the user's mistake if it cannot be sent to tasks. */
+  public static UserFunction of(Object code) {
+    Site site = Site.ofCaller();
+    SerializedLambda lambda = lambdaOf(Objects.requireNonNull(code, "a function is null"));
+    if (lambda == null || lambda.getCapturedArgCount() > 0) {
+      checkSerializable(code, site);
+    }
+    if (lambda == null) {
+      return new UserFunction(code, declaredResult(code), null, site);
+    }
+    ClassLoader loader = code.getClass().getClassLoader();
+    MethodType erased =
+        MethodType.fromMethodDescriptorString(lambda.getInstantiatedMethodType(), loader);
+    Method getter = getter(lambda, erased);
+    boolean keepsType = getter != null && getter.getReturnType() == erased.returnType();
+    return new UserFunction(
+        code,
+        RowType.of(keepsType ? getter.getGenericReturnType() : erased.returnType()),
+        getter != null && getter.getDeclaringClass().isRecord() ? getter.getName() : null,
+        site);
+  }
+
+  private static SerializedLambda lambdaOf(Object code) {
+    try {
+      Method replace = code.getClass().getDeclaredMethod("writeReplace");
+      replace.setAccessible(true);
+      return replace.invoke(code) instanceof SerializedLambda lambda ? lambda : null;
+    } catch (ReflectiveOperationException noLambda) {
+      return null;
+    }
+  }
+
+  /** The method of a reference such as {@code Sale::shop}; else null. */
+  private static Method getter(SerializedLambda lambda, MethodType erased) {
+    if (lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeVirtual
+        || lambda.getCapturedArgCount() > 0
+        || erased.parameterCount() != 1) {
+      return null;
+    }
+    try {
+      return erased.parameterType(0).getDeclaredMethod(lambda.getImplMethodName());
+    } catch (NoSuchMethodException inherited) {
+      return null;
+    }
+  }
+
+  private static RowType declaredResult(Object code) {
+    if (code instanceof Function) {
+      return RowType.of(TypeArguments.of(code.getClass(), Function.class).get(1));
+    }
+    return RowType.of(
+        code instanceof BiFunction
+            ? TypeArguments.of(code.getClass(), BiFunction.class).get(2)
+            : Object.class);
+  }
+
+  private static void checkSerializable(Object code, Site site) {
+    try (ObjectOutputStream out = new ObjectOutputStream(OutputStream.nullOutputStream())) {
+      out.writeObject(code);
+    } catch (NotSerializableException e) {
+      throw site.mistake(
+          ("the function uses an object of %s, which cannot be serialized for the tasks; make that"
+                  + " Serializable, make the field or method that you use static, or copy the"
+                  + " plain values into local variables")
+              .formatted(e.getMessage()),
+          e);
+    } catch (IOException e) {
+      throw site.mistake("the function cannot be serialized for the tasks: " + e, e);
+    }
+  }
+
+  /** The code, in the interface that the API has taken it as. */
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The API's signatures check it.
+  public <F> F as() {
+    return (F) code;
+  }
+
+  /** Returns what the function has returned, unless that is null. */
+  public Object nonNull(Object returned) {
+    if (returned == null) {
+      throw new NullPointerException(
+          "the function at " + site + " gives null; use an Optional for a missing value");
+    }
+    return returned;
+  }
+}

@@ -1,0 +1,11 @@
+package dev.troupe.mapreduce.task;
+
+import dev.troupe.mapreduce.api.Mapper;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A mapper of which one object serves all files of a task: it begins before the first, and ends
+ * after the last. A pipeline's stage so loads its plan and its broadcast tables only once.
+ */
+@InternalApi
+public interface WholeTaskMapper<K1, V1, K2, V2> extends Mapper<K1, V1, K2, V2> {}

@@ -1,0 +1,102 @@
+package dev.troupe.mapreduce.queries;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.mapreduce.api.JsonValue;
+import dev.troupe.mapreduce.pipeline.InMemory;
+import dev.troupe.mapreduce.queries.RandomQuery.Row;
+import dev.troupe.mapreduce.task.LocalRunner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Holds seeded pipelines equal to their plain evaluation. {@code -Dpipelines.seeds=N} and {@code
+ * -Dpipelines.from-seed=N} choose others.
+ */
+class RandomPipelinesTest {
+  private static final long FROM = Long.getLong("pipelines.from-seed", 1);
+
+  private static LongStream seeds(long usual) {
+    return LongStream.range(FROM, FROM + Long.getLong("pipelines.seeds", usual));
+  }
+
+  @Test
+  void onLists() {
+    seeds(150)
+        .forEach(
+            seed -> {
+              RandomQuery query = new RandomQuery(seed);
+              check(seed, query, InMemory.run(query, query.inputs.toArray(List<?>[]::new)));
+            });
+  }
+
+  @Test
+  void asJobsWhateverTheFiles(@TempDir Path folder) throws Exception {
+    for (long seed : seeds(12).toArray()) {
+      RandomQuery query = new RandomQuery(seed);
+      Map<String, String> few = run(query, 1, folder.resolve(seed + "-few"));
+      check(
+          seed,
+          query,
+          few.values().stream().flatMap(String::lines).map(line -> parse(line)).toList());
+      Map<String, String> many = run(query, 5, folder.resolve(seed + "-many"));
+      if (query.ordered || few.keySet().stream().anyMatch(name -> name.startsWith("part-m"))) {
+        // Ranges follow a sample of the files, and a stage that only maps has a part for each.
+        assertThat(String.join("", many.values()))
+            .as("seed %s", seed)
+            .isEqualTo(String.join("", few.values()));
+      } else {
+        assertThat(many).as("seed %s", seed).isEqualTo(few);
+      }
+    }
+  }
+
+  private static void check(long seed, RandomQuery query, List<?> actual) {
+    assertThat(lines(actual, query.ordered))
+        .as("seed %s", seed)
+        .isEqualTo(lines(query.expected, query.ordered));
+  }
+
+  private static List<String> lines(List<?> rows, boolean ordered) {
+    Stream<String> lines = rows.stream().map(Object::toString);
+    return (ordered ? lines : lines.sorted()).toList();
+  }
+
+  /** The output's files, for inputs that are cut into so many. */
+  private static Map<String, String> run(RandomQuery query, int files, Path folder)
+      throws Exception {
+    List<String> inputs = new ArrayList<>();
+    for (List<Row> rows : query.inputs) {
+      Path input = Files.createDirectories(folder.resolve("in-" + inputs.size()));
+      for (int i = 0; i < files; i++) {
+        List<Row> part = rows.subList(rows.size() * i / files, rows.size() * (i + 1) / files);
+        Files.write(input.resolve(i + ".jsonl"), part.stream().map(row -> json(row)).toList());
+      }
+      inputs.add(input.toString());
+    }
+    LocalRunner.run(query, inputs, folder.resolve("out").toString(), Map.of());
+    return Outputs.of(folder.resolve("out"));
+  }
+
+  private static String json(Row row) {
+    return "{\"key\":%s,\"tag\":\"%s\",\"n\":%s,\"x\":%s}"
+        .formatted(row.key().orElse(null), row.tag().replace("\0", "\\u0000"), row.n(), row.x());
+  }
+
+  private static Row parse(String line) {
+    JsonValue json = JsonValue.parse(line);
+    return new Row(
+        json.get("key").isNull() ? Optional.empty() : Optional.of(json.get("key").asLong()),
+        json.get("tag").asString(),
+        json.get("n").asLong(),
+        json.get("x").asDouble());
+  }
+}

@@ -1,0 +1,340 @@
+package dev.troupe.mapreduce.queries;
+
+import static dev.troupe.mapreduce.pipeline.Aggregate.count;
+import static dev.troupe.mapreduce.pipeline.Aggregate.countDistinct;
+import static dev.troupe.mapreduce.pipeline.Aggregate.custom;
+import static dev.troupe.mapreduce.pipeline.Aggregate.ifAny;
+import static dev.troupe.mapreduce.pipeline.Aggregate.max;
+import static dev.troupe.mapreduce.pipeline.Aggregate.mean;
+import static dev.troupe.mapreduce.pipeline.Aggregate.min;
+import static dev.troupe.mapreduce.pipeline.Aggregate.ofPresent;
+import static dev.troupe.mapreduce.pipeline.Aggregate.sum;
+import static dev.troupe.mapreduce.pipeline.Condition.atLeast;
+import static dev.troupe.mapreduce.pipeline.Condition.between;
+import static dev.troupe.mapreduce.pipeline.Condition.oneOf;
+import static dev.troupe.mapreduce.pipeline.Condition.present;
+import static dev.troupe.mapreduce.pipeline.Ordering.ascending;
+import static dev.troupe.mapreduce.pipeline.Ordering.descending;
+
+import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.pipeline.Fn;
+import dev.troupe.mapreduce.pipeline.Inputs;
+import dev.troupe.mapreduce.pipeline.Ordering;
+import dev.troupe.mapreduce.pipeline.Output;
+import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.pipeline.Table;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Draws a pipeline and its inputs from a seed, and evaluates it with plain collections. */
+final class RandomQuery implements Pipeline {
+  static final int INPUTS = 3;
+  private static final int MOST_ROWS = 3_000;
+  private static final List<String> TAGS =
+      List.of("", "a", "ab", "b", "a\0b", "é", "x".repeat(300));
+
+  record Row(Optional<Long> key, String tag, long n, double x) {}
+
+  record Both(Optional<Long> key, String tag) {}
+
+  record Totals(
+      Optional<Long> key,
+      String tag,
+      long rows,
+      long different,
+      double sum,
+      long least,
+      double mean) {}
+
+  record Whole(long rows, Optional<Long> keys, Optional<String> last, double sum) {}
+
+  /** A table, and the rows that it must have. */
+  private record Known(Table<Row> table, List<Row> rows) {}
+
+  private final long seed;
+  final List<List<Row>> inputs = new ArrayList<>();
+  private Random random;
+  private List<Known> made;
+
+  /** Known once the pipeline is defined. */
+  List<Row> expected;
+
+  boolean ordered;
+
+  RandomQuery(long seed) {
+    this.seed = seed;
+    random = new Random(new SplittableRandom(~seed).nextLong());
+    for (int i = 0; i < INPUTS; i++) {
+      inputs.add(Stream.generate(this::row).limit(random.nextInt(5) == 0 ? 0 : 60).toList());
+    }
+  }
+
+  private Row row() {
+    return new Row(
+        random.nextInt(5) == 0 ? Optional.empty() : Optional.of(random.nextLong(-3, 12)),
+        TAGS.get(random.nextInt(TAGS.size())),
+        random.nextInt(-4, 5),
+        random.nextBoolean() ? 0.1 : random.nextGaussian() * Math.pow(10, random.nextInt(-9, 18)));
+  }
+
+  @Override
+  public Output define(Inputs in) {
+    random = new Random(new SplittableRandom(seed).nextLong());
+    made = new ArrayList<>();
+    Known all = source(in, 0);
+    for (int input = 1; input < INPUTS; input++) {
+      all = steps(combine(all, source(in, input)));
+    }
+    if (random.nextInt(3) == 0) { // a table that is used twice
+      all = steps(combine(all, made.get(random.nextInt(made.size()))));
+    }
+    ordered = random.nextBoolean();
+    boolean down = random.nextBoolean();
+    expected = ordered ? all.rows.stream().sorted(plainOrder(down)).toList() : all.rows;
+    return (ordered ? all.table.sort(order(down)) : all.table).write(OutputKind.JSON_LINES);
+  }
+
+  private Known source(Inputs in, int position) {
+    return steps(new Known(in.read(position, Row.class), inputs.get(position)));
+  }
+
+  private Known steps(Known from) {
+    Known known = from;
+    for (int left = random.nextInt(3); left > 0; left--) {
+      known = step(known.table, known.rows);
+    }
+    made.add(known);
+    return known;
+  }
+
+  private Known step(Table<Row> table, List<Row> rows) {
+    long n = random.nextInt(-3, 3);
+    int count = random.nextInt(1, 30);
+    boolean down = random.nextBoolean();
+    return switch (random.nextInt(12)) {
+      case 0 -> new Known(table.filter(row -> row.n % 3 != n), keep(rows, row -> row.n % 3 != n));
+      case 1 ->
+          new Known(
+              table.where(Row::key, present(between(n, 9L))).where(Row::n, atLeast(n)),
+              keep(rows, row -> row.key.filter(k -> k >= n && k <= 9).isPresent() && row.n >= n));
+      case 2 ->
+          new Known(
+              table.where(Row::tag, oneOf(TAGS.subList(1, 6))),
+              keep(rows, row -> TAGS.subList(1, 6).contains(row.tag)));
+      case 3 ->
+          new Known(table.map(RandomQuery::swap), rows.stream().map(RandomQuery::swap).toList());
+      case 4 ->
+          new Known(
+              table.flatMap(Row.class, RandomQuery::repeat),
+              rows.stream().flatMap(row -> repeat(row).stream()).toList());
+      case 5 -> new Known(table.distinct(), rows.stream().distinct().toList());
+      case 6 -> new Known(table.top(count, order(down)), first(rows, count, down));
+      case 7 ->
+          new Known(
+              table.groupBy(Row::key).top(count / 8 + 1, order(down)),
+              byGroup(rows, Row::key, group -> first(group, count / 8 + 1, down)));
+      case 8 ->
+          new Known(
+              table
+                  .groupBy(Row::tag)
+                  .inOrder(order(down), Row.class, (tag, own, out) -> running(own).forEach(out)),
+              byGroup(rows, Row::tag, group -> running(first(group, group.size(), down))));
+      case 9 -> totals(table, rows);
+      case 10 -> whole(table, rows);
+      default ->
+          new Known(
+              table
+                  .groupBy(Row::n)
+                  .aggregate(
+                      custom(0L, (hash, row) -> hash ^ row.tag.hashCode(), (a, b) -> a ^ b, x -> x),
+                      (key, hash) -> new Row(Optional.of(key), "", hash, 1)),
+              byGroup(rows, Row::n, RandomQuery::plainHash));
+    };
+  }
+
+  private static List<Row> plainHash(List<Row> group) {
+    long hash = group.stream().mapToLong(row -> row.tag.hashCode()).reduce(0, (a, b) -> a ^ b);
+    return List.of(new Row(Optional.of(group.get(0).n), "", hash, 1));
+  }
+
+  private static Known totals(Table<Row> table, List<Row> rows) {
+    return new Known(
+        table
+            .groupBy(row -> new Both(row.key, row.tag))
+            .aggregate(
+                Totals.class,
+                count(),
+                countDistinct(Row::n),
+                sum(Row::x),
+                min(Row::n),
+                mean(Row::x))
+            .flatMap(Row.class, RandomQuery::rowsOf),
+        byGroup(
+            rows,
+            row -> new Both(row.key, row.tag),
+            group ->
+                rowsOf(
+                    new Totals(
+                        group.get(0).key,
+                        group.get(0).tag,
+                        group.size(),
+                        group.stream().map(Row::n).distinct().count(),
+                        exact(group).doubleValue(),
+                        group.stream().mapToLong(Row::n).min().orElseThrow(),
+                        exact(group)
+                            .divide(new BigDecimal(group.size()), MathContext.DECIMAL128)
+                            .doubleValue()))));
+  }
+
+  private static List<Row> rowsOf(Totals all) {
+    return List.of(
+        new Row(all.key, all.tag, all.rows * 10 + all.different, all.sum),
+        new Row(all.key, all.tag, all.least, all.mean));
+  }
+
+  private static Known whole(Table<Row> table, List<Row> rows) {
+    Whole plain =
+        new Whole(
+            rows.size(),
+            rows.stream().flatMap(row -> row.key.stream()).reduce(Long::sum),
+            rows.stream().map(Row::tag).max(Comparator.naturalOrder()),
+            exact(rows).doubleValue());
+    return new Known(
+        table
+            .aggregate(
+                Whole.class,
+                count(),
+                ofPresent(Row::key, sum(key -> key)),
+                ifAny(max(Row::tag)),
+                sum(Row::x))
+            .map(RandomQuery::rowOf),
+        List.of(rowOf(plain)));
+  }
+
+  private static Row rowOf(Whole all) {
+    return new Row(all.keys, all.last.orElse("none"), all.rows, all.sum);
+  }
+
+  private Known combine(Known left, Known right) {
+    int kind = random.nextInt(4);
+    boolean byBoth = random.nextBoolean();
+    boolean broadcast = random.nextBoolean() && kind < 2;
+    List<Row> rows = plainJoin(left.rows, right.rows, byBoth, kind);
+    if (kind == 3 || rows.size() > MOST_ROWS) {
+      return new Known(
+          left.table.union(right.table),
+          Stream.concat(left.rows.stream(), right.rows.stream()).toList());
+    }
+    Table<Row> other = broadcast ? right.table.broadcast() : right.table;
+    Fn<Row, Both> both = row -> new Both(row.key, row.tag);
+    Fn<Row, Optional<Long>> one = Row::key;
+    Fn<Row, ?> key = byBoth ? both : one;
+    return new Known(
+        switch (kind) {
+          case 0 ->
+              left.table.join(other, key, key, (a, b) -> pair(Optional.of(a), Optional.of(b)));
+          case 1 -> left.table.leftJoin(other, key, key, (a, b) -> pair(Optional.of(a), b));
+          default -> left.table.fullJoin(other, key, key, RandomQuery::pair);
+        },
+        rows);
+  }
+
+  private static List<Row> plainJoin(List<Row> left, List<Row> right, boolean byBoth, int kind) {
+    List<Row> rows = new ArrayList<>();
+    BitSet matched = new BitSet();
+    for (Row a : left) {
+      int before = rows.size();
+      for (int i = 0; i < right.size(); i++) {
+        Row b = right.get(i);
+        if (a.key.isPresent() && a.key.equals(b.key) && (!byBoth || a.tag.equals(b.tag))) {
+          rows.add(pair(Optional.of(a), Optional.of(b)));
+          matched.set(i);
+        }
+      }
+      if (kind > 0 && rows.size() == before) {
+        rows.add(pair(Optional.of(a), Optional.empty()));
+      }
+    }
+    for (int i = matched.nextClearBit(0);
+        kind == 2 && i < right.size();
+        i = matched.nextClearBit(i + 1)) {
+      rows.add(pair(Optional.empty(), Optional.of(right.get(i))));
+    }
+    return rows;
+  }
+
+  private static Row pair(Optional<Row> a, Optional<Row> b) {
+    return new Row(
+        a.flatMap(Row::key),
+        b.map(Row::tag).orElse("alone"),
+        a.map(Row::n).orElse(7L) + 3 * b.map(Row::n).orElse(5L),
+        a.or(() -> b).orElseThrow().x);
+  }
+
+  private static Row swap(Row row) {
+    return new Row(Optional.of(row.n), row.tag, row.key.orElse(0L), row.x / 3);
+  }
+
+  private static List<Row> repeat(Row row) {
+    return Collections.nCopies(Math.floorMod(row.n, 3), row);
+  }
+
+  private static List<Row> running(Iterable<Row> rows) {
+    List<Row> out = new ArrayList<>();
+    double total = 0;
+    for (Row row : rows) {
+      total += row.x;
+      out.add(new Row(row.key, row.tag, out.size(), total));
+    }
+    return out;
+  }
+
+  private static Ordering<Row> order(boolean down) {
+    return (down
+            ? descending(Row::key).thenAscending(Row::tag)
+            : ascending(Row::key).thenDescending(Row::tag))
+        .thenDescending(Row::n)
+        .thenAscending(Row::x);
+  }
+
+  private static Comparator<Row> plainOrder(boolean down) {
+    Comparator<Long> keys = down ? Comparator.reverseOrder() : Comparator.naturalOrder();
+    Comparator<String> tags = down ? Comparator.naturalOrder() : Comparator.reverseOrder();
+    return Comparator.comparing((Row row) -> row.key.orElse(null), Comparator.nullsLast(keys))
+        .thenComparing(Row::tag, tags)
+        .thenComparing(Row::n, Comparator.reverseOrder())
+        .thenComparing(Row::x);
+  }
+
+  private static List<Row> first(List<Row> rows, int count, boolean down) {
+    return rows.stream().sorted(plainOrder(down)).limit(count).toList();
+  }
+
+  private static List<Row> keep(List<Row> rows, Predicate<Row> test) {
+    return rows.stream().filter(test).toList();
+  }
+
+  private static List<Row> byGroup(
+      List<Row> rows, Function<Row, Object> key, UnaryOperator<List<Row>> each) {
+    return rows.stream().collect(Collectors.groupingBy(key)).values().stream()
+        .flatMap(group -> each.apply(group).stream())
+        .toList();
+  }
+
+  private static BigDecimal exact(List<Row> rows) {
+    return rows.stream().map(row -> new BigDecimal(row.x)).reduce(BigDecimal.ZERO, BigDecimal::add);
+  }
+}
