@@ -1,5 +1,7 @@
 package dev.troupe.app.mapreduce.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.JobRequest;
 import dev.troupe.app.mapreduce.JobSource;
@@ -14,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -94,7 +95,9 @@ final class MrRunCommand extends MrJobCommands.Start {
               () ->
                   Inputs.plan(pipeline, request.inputs().size(), given).explain(request.inputs()));
       if (json) {
-        print(Map.of("stages", lines));
+        ObjectNode plan = JsonNodeFactory.instance.objectNode();
+        lines.forEach(plan.putArray("plan")::add);
+        print(plan);
       } else {
         lines.forEach(out()::println);
       }
