@@ -1,7 +1,8 @@
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
-import java.util.List;
 
 /** The works on tables in DuckDB. The first argument is a folder for its temporary files. */
 public final class DuckDbJobs {
@@ -13,13 +14,17 @@ public final class DuckDbJobs {
       sql.execute("SET temp_directory = " + quoted(args[0] + "/spill"));
       Requests.serve(
           (kind, input, output) -> {
-            for (String table : List.of("orders", "customers")) {
+            Queries.Query query = Queries.ALL.get(kind);
+            for (String table : query.tables()) {
               String files = quoted(input + "/" + table + "/*.parquet");
               sql.execute("CREATE OR REPLACE VIEW " + table + " AS FROM " + files);
             }
-            sql.execute(
-                "COPY (%s) TO %s (FORMAT parquet, PER_THREAD_OUTPUT)"
-                    .formatted(Requests.QUERIES.get(kind), quoted(output)));
+            // A file for each thread is faster, but loses the order.
+            String target =
+                query.isOrdered()
+                    ? quoted(Files.createDirectories(Path.of(output)) + "/part-0.parquet")
+                    : quoted(output) + " (FORMAT parquet, PER_THREAD_OUTPUT)";
+            sql.execute("COPY (" + query.sql() + ") TO " + target);
           });
     }
   }

@@ -1,18 +1,9 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 
 /** A peer's side of the lines that {@code dev.troupe.bench.mapreduce.JvmRunner} describes. */
 public final class Requests {
-  /** The works on tables, for the peers that take SQL. */
-  static final Map<String, String> QUERIES =
-      Map.of(
-          "TABLE_SUM",
-          "SELECT shop, sum(total) total FROM orders WHERE day >= DATE '2025-07-01' GROUP BY shop",
-          "TABLE_JOIN",
-          "SELECT o.id, name, total, day FROM orders o JOIN customers c ON customer = c.id");
-
   private Requests() {}
 
   public interface Jobs {

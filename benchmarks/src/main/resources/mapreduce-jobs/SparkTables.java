@@ -7,7 +7,7 @@ import org.apache.spark.sql.*;
 import org.apache.spark.sql.types.StructType;
 
 /**
- * The works on tables in Spark: in SQL, or with the functions that Troupe's jobs have. Those get
+ * The works on tables in Spark: in SQL, or with the functions of the hand-written jobs. Those get
  * rows of just their columns, since beans would widen each decimal to 38 digits.
  */
 final class SparkTables {
@@ -16,16 +16,15 @@ final class SparkTables {
   private SparkTables() {}
 
   static Dataset<?> result(SparkSession spark, boolean sql, String kind, String input) {
-    spark.read().parquet(input + "/orders").createOrReplaceTempView("orders");
-    boolean join = kind.equals("TABLE_JOIN");
-    if (join) {
-      spark.read().parquet(input + "/customers").createOrReplaceTempView("customers");
+    Queries.Query query = Queries.ALL.get(kind);
+    for (String table : query.tables()) {
+      spark.read().parquet(input + "/" + table).createOrReplaceTempView(table);
     }
     if (sql) {
-      return spark.sql(Requests.QUERIES.get(kind));
+      return spark.sql(query.sql());
     }
     Dataset<Row> orders = spark.table("orders");
-    return join ? join(orders, spark.table("customers")) : sum(orders);
+    return kind.equals("TABLE_JOIN") ? join(orders, spark.table("customers")) : sum(orders);
   }
 
   /** It adds with reduceByKey, which keeps the sums as objects, unlike reduceGroups. */

@@ -9,7 +9,9 @@ import dev.troupe.bench.mapreduce.OneThread;
 import dev.troupe.bench.mapreduce.PeerJobs;
 import dev.troupe.bench.mapreduce.TroupeJobs;
 import dev.troupe.bench.profile.Profiler;
+import dev.troupe.bench.tables.TpchTables;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +38,8 @@ final class MapReduceCommand implements Callable<Integer> {
 
   static final String NAME = "mapreduce";
 
-  private static final String SYSTEMS = "troupe,spark,spark-rdd,spark-sql,duckdb,hadoop,plain";
+  private static final String SYSTEMS =
+      "troupe,troupe-jobs,spark,spark-rdd,spark-sql,duckdb,hadoop,plain";
   private static final int MEGABYTE = 1_000_000;
   private static final int MOST_MEGABYTES = 10_000;
   private static final int MOST_NODES = 9;
@@ -61,6 +64,19 @@ final class MapReduceCommand implements Callable<Integer> {
   private int rows;
 
   @Option(
+      names = "--line-items",
+      paramLabel = "N",
+      defaultValue = "20000000",
+      description = "About so many line items in the queries' tables (default: ${DEFAULT-VALUE}).")
+  private int lineItems;
+
+  @Option(
+      names = "--generate",
+      paramLabel = "FOLDER",
+      description = "Only write the queries' tables into this new folder.")
+  private Path generated;
+
+  @Option(
       names = "--runs",
       paramLabel = "N",
       defaultValue = "3",
@@ -72,7 +88,7 @@ final class MapReduceCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       defaultValue = "word-count,sort",
-      description = "The jobs, also table-sum and table-join (default: ${DEFAULT-VALUE}).")
+      description = "Any of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   private Set<JobKind> works;
 
   @Option(
@@ -99,11 +115,16 @@ final class MapReduceCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     check();
+    if (generated != null) {
+      TpchTables.write(generated, lineItems);
+      return 0;
+    }
     MapReducePlan plan =
         new MapReducePlan(
             List.copyOf(works),
             (long) megabytes * MEGABYTE,
             rows,
+            lineItems,
             !cold,
             runs,
             reporting.data(NAME));
@@ -126,6 +147,11 @@ final class MapReduceCommand implements Callable<Integer> {
   private void check() {
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
     reporting.within("--rows", rows, 1_000, 2_000_000_000);
+    reporting.within("--line-items", lineItems, TpchTables.LEAST_LINE_ITEMS, 2_000_000_000);
+    if (generated != null && Files.exists(generated)) {
+      throw new ParameterException(
+          spec.commandLine(), "--generate takes a new folder, but " + generated + " exists");
+    }
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     nodes.forEach(count -> reporting.within("--nodes", count, 1, MOST_NODES));
     Set<String> unknown = new LinkedHashSet<>(systems);
@@ -139,9 +165,17 @@ final class MapReduceCommand implements Callable<Integer> {
   private List<JobSystem> prepare(MapReducePlan plan) throws IOException, InterruptedException {
     Path programs = reporting.programs(NAME);
     List<JobSystem> measured = new ArrayList<>();
-    if (systems.contains(TroupeJobs.NAME)) {
+    if (systems.contains(TroupeJobs.NAME) || systems.contains(TroupeJobs.HAND_WRITTEN)) {
       for (int count : nodes) {
-        measured.add(TroupeJobs.asDelivered(Launcher.path(spec), count, programs));
+        TroupeJobs troupe = TroupeJobs.asDelivered(Launcher.path(spec), count, programs);
+        if (systems.contains(TroupeJobs.NAME)) {
+          measured.add(troupe);
+        }
+        TroupeJobs handWritten = troupe.handWritten();
+        if (systems.contains(TroupeJobs.HAND_WRITTEN)
+            && works.stream().anyMatch(handWritten::does)) {
+          measured.add(handWritten);
+        }
       }
     }
     for (PeerJobs.Kind peer : PeerJobs.Kind.values()) {

@@ -37,7 +37,18 @@ public final class JobTimes {
     for (Work work : stints.works()) {
       measuredFor(work).forEach(system -> table.row(row(work, system).toArray(String[]::new)));
     }
-    return table.toString();
+    return table + sqlRatios().table();
+  }
+
+  private SqlRatios sqlRatios() {
+    SqlRatios ratios = new SqlRatios();
+    for (Work work : stints.works()) {
+      Map<String, Double> medians = new LinkedHashMap<>();
+      measuredFor(work)
+          .forEach(system -> medians.put(system.name(), seconds(work, system).median()));
+      ratios.add(work.name(), medians);
+    }
+    return ratios;
   }
 
   private List<String> row(Work work, JobSystem system) {
@@ -69,11 +80,11 @@ public final class JobTimes {
 
   /**
    * For each work, the {@code seconds} of each system, and the {@code ratio} of three nodes to the
-   * one thread if both were measured.
+   * one thread if both were measured. Beside Spark's SQL, each work and their geometric mean have
+   * {@code ratiosToSparkSql}.
    */
   public Map<String, Object> summary() {
-
-    Map<String, Object> summary = new LinkedHashMap<>();
+    Map<String, Map<String, Object>> summary = new LinkedHashMap<>();
     for (Work work : stints.works()) {
       List<String> names = measuredFor(work).stream().map(JobSystem::name).toList();
       Map<String, Object> seconds = new LinkedHashMap<>();
@@ -84,7 +95,14 @@ public final class JobTimes {
       }
       summary.put(work.name(), figures);
     }
-    return summary;
+    sqlRatios()
+        .withMean()
+        .forEach(
+            (work, ratios) ->
+                summary
+                    .computeIfAbsent(work, key -> new LinkedHashMap<>())
+                    .put("ratiosToSparkSql", ratios));
+    return new LinkedHashMap<>(summary);
   }
 
   /** Each measured job, as names and values of JSON. */

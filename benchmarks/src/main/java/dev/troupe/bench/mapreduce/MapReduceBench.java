@@ -4,6 +4,7 @@ import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.drive.Turns;
 import dev.troupe.bench.launch.ProcessorTime;
 import dev.troupe.bench.profile.Profiler;
+import dev.troupe.bench.tables.Answer;
 import dev.troupe.bench.work.Stint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,7 +34,7 @@ public final class MapReduceBench {
   private final JobTimes times;
 
   /** The result for each work and input, as the first system to read it had it. */
-  private final Map<String, String> results = new HashMap<>();
+  private final Map<String, Answer> results = new HashMap<>();
 
   /**
    * @param progress is told what has been done, line by line
@@ -54,27 +56,13 @@ public final class MapReduceBench {
    */
   public JobTimes run() throws IOException, InterruptedException {
     Folders.empty(plan.folder());
-    for (JobKind kind : plan.works()) {
-      progress.accept("generating the input of the " + kind.work().name());
-      if (!kind.readsTables()) {
-        kind.writeInput(input(kind), plan.bytes());
-        kind.writeInput(smallInput(kind), plan.warmUpBytes());
-      } else if (!Files.exists(input(kind))) {
-        Tables.write(input(kind), plan.rows());
-        Tables.write(smallInput(kind), plan.warmUpRows());
-      }
+    for (JobInput input : plan.works().stream().map(JobKind::input).distinct().toList()) {
+      progress.accept("generating " + input.whole(plan));
+      input.write(plan);
     }
     Turns.take(plan.runs(), systems, plan.folder(), progress, this::measure);
     Folders.delete(plan.folder());
     return times;
-  }
-
-  private Path input(JobKind kind) {
-    return plan.folder().resolve(kind.readsTables() ? "tables" : kind + ".txt");
-  }
-
-  private Path smallInput(JobKind kind) {
-    return plan.folder().resolve(kind.readsTables() ? "tables-warm-up" : kind + "-warm-up.txt");
   }
 
   private void measure(int run, JobSystem system, Path folder)
@@ -82,41 +70,62 @@ public final class MapReduceBench {
     try (JobRunner runner = system.start(folder)) {
       for (JobKind kind : plan.works().stream().filter(system::does).toList()) {
         if (plan.warmUp()) {
-          checked(kind, system, runner, smallInput(kind), Profiler.NONE);
+          Path small = kind.input().small(plan);
+          runner.put(small);
+          runner.run(kind);
+          check(kind, system, small, runner.output());
         }
-        Stint stint =
-            checked(kind, system, runner, input(kind), system.ours() ? profiler : Profiler.NONE);
+        Stint stint = measured(kind, system, runner);
         times.add(kind, system, stint);
         progress.accept(line(run, system, kind, stint));
       }
     }
   }
 
-  private Stint checked(
-      JobKind kind, JobSystem system, JobRunner runner, Path input, Profiler watching)
+  private Stint measured(JobKind kind, JobSystem system, JobRunner runner)
       throws IOException, InterruptedException {
+    Path input = kind.input().whole(plan);
     runner.put(input);
     settleDisk();
     awaitRest(processorTime(runner));
-    double megabytes = size(kind == JobKind.TABLE_SUM ? input.resolve("orders") : input) / MEGABYTE;
+    double megabytes = size(kind.partsOf(input)) / MEGABYTE;
+    Profiler watching = system.ours() ? profiler : Profiler.NONE;
     Stint stint =
         watching.during(
             kind.work(), system.name(), runner.servers(), () -> timed(kind, runner, megabytes));
-    Path output = runner.output();
-    String result = kind.readsTables() ? Tables.digest(output) : Result.digest(kind, output);
-    String first = results.putIfAbsent(kind + " " + input, result);
-    if (first != null && !first.equals(result)) {
-      throw new IllegalStateException(
-          kind.work().name() + " by " + system.name() + " has another result than before");
-    }
-    Folders.delete(output);
+    check(kind, system, input, runner.output());
     return stint;
   }
 
-  private static long size(Path input) throws IOException {
-    try (Stream<Path> all = Files.walk(input)) {
-      return all.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+  /** Compares an output with the first one for this input, and deletes it. */
+  private void check(JobKind kind, JobSystem system, Path input, Path output) throws IOException {
+    Answer result = answer(kind, output);
+    Answer first = results.computeIfAbsent(kind + " " + input, key -> result);
+    Optional<String> difference = result.differenceFrom(first);
+    if (difference.isPresent()) {
+      throw new IllegalStateException(
+          "%s by %s has another result than before: %s"
+              .formatted(kind.work().name(), system.name(), difference.get()));
     }
+    Folders.delete(output);
+  }
+
+  private static Answer answer(JobKind kind, Path output) throws IOException {
+    if (kind.isQuery()) {
+      return Answer.read(output);
+    }
+    return Answer.ofDigest(
+        kind.readsTables() ? Tables.digest(output) : Result.digest(kind, output));
+  }
+
+  private static long size(List<Path> parts) throws IOException {
+    long bytes = 0;
+    for (Path part : parts) {
+      try (Stream<Path> all = Files.walk(part)) {
+        bytes += all.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+      }
+    }
+    return bytes;
   }
 
   /** Else a job that syncs would wait for what the generator or another system left unwritten. */
@@ -156,7 +165,7 @@ public final class MapReduceBench {
   private static String line(int run, JobSystem system, JobKind kind, Stint stint) {
     return String.format(
         Locale.ROOT,
-        "run %d, %s, %s: %.1f s, %.1f MB/s",
+        "run %d, %s, %s: %.2f s, %.1f MB/s",
         run,
         system.name(),
         kind.work().name(),

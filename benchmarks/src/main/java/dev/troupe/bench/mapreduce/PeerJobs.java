@@ -36,7 +36,7 @@ public final class PeerJobs implements JobSystem {
 
     /** Whether it has a program for this work. */
     public boolean does(JobKind work) {
-      return this == SPARK || api.equals("sql") == work.readsTables();
+      return this == SPARK ? !work.isQuery() : api.equals("sql") == work.readsTables();
     }
 
     /** As on the command line. */
@@ -83,7 +83,7 @@ public final class PeerJobs implements JobSystem {
     String pom = JobSources.ALL.text(kind.libraries + ".pom");
     Path folder = programs.resolve(kind.libraries);
     String libraries = PeerLibraries.classPath(pom, folder, progress);
-    List<String> sources = new ArrayList<>(List.of(kind.main, "Requests", "Tokens"));
+    List<String> sources = new ArrayList<>(List.of(kind.main, "Requests", "Queries", "Tokens"));
     if (kind.libraries.equals("spark")) {
       sources.add("SparkTables");
     }

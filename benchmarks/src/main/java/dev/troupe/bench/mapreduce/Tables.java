@@ -1,30 +1,17 @@
 package dev.troupe.bench.mapreduce;
 
-import dev.troupe.mapreduce.api.JobBuilder;
-import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.jobs.Sort;
-import dev.troupe.mapreduce.task.input.BadInput;
-import dev.troupe.mapreduce.task.input.TableInput;
-import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.bench.tables.ParquetFiles;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
-import dev.troupe.mapreduce.task.table.RangeFile;
 import dev.troupe.mapreduce.task.table.RowWriter;
-import dev.troupe.mapreduce.task.table.Rows;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Generates orders and their customers in Parquet, and sums up a result. */
 final class Tables {
@@ -43,15 +30,6 @@ final class Tables {
           Column.of("id", Kind.LONG),
           Column.of("name", Kind.STRING),
           Column.of("since", Kind.DATE));
-
-  /** Says how the files are read and written; it never runs. */
-  private static final JobSpec JOB =
-      JobBuilder.describe(
-          new Sort(),
-          List.of("/in"),
-          "/out",
-          Map.of("input.kind", "table", "output.kind", "parquet"),
-          Optional.empty());
 
   private Tables() {}
 
@@ -86,58 +64,46 @@ final class Tables {
 
   private static void write(
       Path folder, List<Column> columns, long rows, LongFunction<Object[]> row) throws IOException {
-    Files.createDirectories(folder);
-    LongStream.range(0, (rows + ROWS_PER_FILE - 1) / ROWS_PER_FILE)
-        .parallel()
-        .forEach(
-            part -> {
-              Path file = folder.resolve("part-" + part + ".parquet");
-              try (RowWriter out =
-                  BinaryFormat.named(BinaryFormat.PARQUET)
-                      .writer(JOB, columns, Files.newOutputStream(file))) {
-                for (long id = part * ROWS_PER_FILE;
-                    id < Math.min(rows, (part + 1) * ROWS_PER_FILE);
-                    id++) {
-                  out.write(row.apply(id));
-                }
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+    ParquetFiles.inParts(
+        rows,
+        ROWS_PER_FILE,
+        (part, first, end) -> {
+          try (RowWriter out = ParquetFiles.writer(folder, part, columns)) {
+            for (long id = first; id < end; id++) {
+              out.write(row.apply(id));
+            }
+          }
+        });
   }
 
   /** The number of a result's rows and the sum of their hashes, which no order or scale changes. */
   static String digest(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return Arrays.toString(
-          files.filter(file -> file.toString().endsWith(".parquet")).toList().parallelStream()
-              .map(Tables::countAndSum)
-              .reduce(new long[2], (a, b) -> new long[] {a[0] + b[0], a[1] + b[1]}));
-    }
+    return Arrays.toString(
+        ParquetFiles.of(folder).parallelStream()
+            .map(Tables::countAndSum)
+            .reduce(new long[2], (a, b) -> new long[] {a[0] + b[0], a[1] + b[1]}));
   }
 
   private static long[] countAndSum(Path path) {
     long[] result = new long[2];
-    try (RangeFile file = new RangeFile(path, Files.size(path));
-        Rows rows =
-            TableInput.whole(JOB, path.toString(), file, new BadInput(path.toString(), false))) {
-      while (rows.next()) {
-        long hash = 0;
-        for (Object value : rows.value()) {
-          hash =
-              new SplittableRandom(
-                      hash
-                          + (value instanceof BigDecimal money
-                              ? money.movePointRight(2).longValueExact()
-                              : value.hashCode()))
-                  .nextLong();
-        }
-        result[0]++;
-        result[1] += hash;
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    ParquetFiles.read(
+        path,
+        rows -> {
+          result[0]++;
+          result[1] += hash(rows.value());
+        });
     return result;
+  }
+
+  private static long hash(Object[] row) {
+    long hash = 0;
+    for (Object value : row) {
+      long next =
+          value instanceof BigDecimal money
+              ? money.movePointRight(2).longValueExact()
+              : value.hashCode();
+      hash = new SplittableRandom(hash + next).nextLong();
+    }
+    return hash;
   }
 }

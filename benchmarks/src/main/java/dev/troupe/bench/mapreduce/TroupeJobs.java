@@ -10,32 +10,42 @@ public final class TroupeJobs implements JobSystem {
   /** With the default of three nodes. Other numbers are added to it, as in {@code troupe-1}. */
   public static final String NAME = "troupe";
 
+  /** The sum and the join as hand-written jobs, which count as a peer of the pipelines. */
+  public static final String HAND_WRITTEN = "troupe-jobs";
+
   private final Path launcher;
   private final int nodes;
   private final Path jar;
   private final String version;
+  private final boolean handWritten;
 
-  private TroupeJobs(Path launcher, int nodes, Path jar, String version) {
+  private TroupeJobs(Path launcher, int nodes, Path jar, String version, boolean handWritten) {
     this.launcher = launcher;
     this.nodes = nodes;
     this.jar = jar;
     this.version = version;
+    this.handWritten = handWritten;
   }
 
   /**
    * As it is delivered; built before this returns, if it was not.
    *
-   * @param programs gets the jar of the user's word count
+   * @param programs gets the jar of the user's programs
    */
   public static TroupeJobs asDelivered(Path launcher, int nodes, Path programs)
       throws IOException, InterruptedException {
-    Path jar = JobSources.wordCountJar(programs.resolve(NAME));
-    return new TroupeJobs(launcher, nodes, jar, TroupeNodes.version(launcher));
+    Path jar = JobSources.jar(programs.resolve(NAME));
+    return new TroupeJobs(launcher, nodes, jar, TroupeNodes.version(launcher), false);
+  }
+
+  /** Has the same nodes run the hand-written jobs in place of the pipelines. */
+  public TroupeJobs handWritten() {
+    return new TroupeJobs(launcher, nodes, jar, version, true);
   }
 
   @Override
   public String name() {
-    return nodes == 3 ? NAME : NAME + "-" + nodes;
+    return (handWritten ? HAND_WRITTEN : NAME) + (nodes == 3 ? "" : "-" + nodes);
   }
 
   @Override
@@ -50,11 +60,20 @@ public final class TroupeJobs implements JobSystem {
 
   @Override
   public boolean ours() {
-    return true;
+    return !handWritten;
+  }
+
+  @Override
+  public boolean does(JobKind kind) {
+    return !handWritten || kind.input() == JobInput.TABLES;
   }
 
   @Override
   public JobRunner start(Path folder) throws IOException, InterruptedException {
-    return ClusterRunner.start(new TroupeNodes(launcher, folder, ""), nodes, jar);
+    return ClusterRunner.start(
+        new TroupeNodes(launcher, folder, ""),
+        nodes,
+        jar,
+        handWritten ? JobSources::handWritten : JobSources::program);
   }
 }

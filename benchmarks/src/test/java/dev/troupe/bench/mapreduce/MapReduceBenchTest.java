@@ -35,10 +35,11 @@ class MapReduceBenchTest {
             List.of(JobKind.WORD_COUNT, JobKind.SORT),
             BYTES,
             0,
+            0,
             true,
             runs,
             folder.resolve("data"));
-    JobSystem ours = new InThisThread(JobSources.wordCountJar(folder.resolve("jar")), stray);
+    JobSystem ours = new InThisThread(JobSources.jar(folder.resolve("jar")), stray);
     return new MapReduceBench(plan, List.of(ours, new OneThread(BYTES)), Profiler.NONE, line -> {})
         .run();
   }
@@ -118,7 +119,7 @@ class MapReduceBenchTest {
 
     @Override
     public void run(JobKind kind) throws IOException {
-      String name = kind == JobKind.SORT ? Sort.class.getName() : JobSources.WORD_COUNT;
+      String name = kind == JobKind.SORT ? Sort.class.getName() : JobSources.program(kind);
       URL[] jar = {system.jar().toUri().toURL()};
       try (URLClassLoader loader = new URLClassLoader(jar, getClass().getClassLoader())) {
         JobSpec job =
