@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What {@code scripts/trial four-machines} runs, in a network of its own. */
+/** Runs four nodes in network namespaces through cuts, restarts and changes of members. */
 @Command(
     name = "four-machines",
     mixinStandardHelpOptions = true,

@@ -18,7 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What {@code scripts/trial nine-machines} runs, in a network of its own. */
+/** Runs a word count on nine nodes in network namespaces, through kills and retirements. */
 @Command(
     name = "nine-machines",
     mixinStandardHelpOptions = true,
