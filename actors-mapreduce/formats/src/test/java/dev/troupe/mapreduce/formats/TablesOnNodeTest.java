@@ -1,7 +1,10 @@
 package dev.troupe.mapreduce.formats;
 
+import static dev.troupe.mapreduce.formats.Filters.is;
+import static dev.troupe.mapreduce.formats.Filters.where;
 import static dev.troupe.mapreduce.formats.TableJobs.files;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.Gfs;
@@ -9,15 +12,24 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
+import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.jobs.Same;
+import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.filter.RowFilter.Term;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +79,62 @@ class TablesOnNodeTest {
       await(files.write("/cut", Arrays.copyOf(Files.readAllBytes(parquet), 1_000)));
       JobStatus bad = await(jobs.submit(job, List.of("/cut"), "/none", Map.of()));
       assertThat(await(jobs.client().whenEnded(bad.job())).error()).contains("/cut", "cut short");
+      skipsByAFilter(jobs, files, job);
     }
+  }
+
+  /** Goes on with the output above, which has two files for each of two days. */
+  private static void skipsByAFilter(MapReduceNode jobs, JobFiles files, Job job)
+      throws IOException {
+    Job sorted =
+        own -> {
+          job.define(own);
+          own.partitioner(RangePartitioner.class);
+        };
+    assertThat(run(jobs, sorted, "/out", is("day", LocalDate.EPOCH.plusDays(1))))
+        .containsEntry(Counters.SKIPPED_FILES, 2L)
+        .containsEntry(Counters.MAP_INPUT_RECORDS, 932L);
+    for (Job all : List.of(sorted, new BinaryFilesTest.Sales())) {
+      assertThat(run(jobs, all, "/out", is("day", LocalDate.EPOCH)))
+          .containsEntry(Counters.SKIPPED_FILES, 4L);
+    }
+    await(
+        files.write(
+            "/groups",
+            Files.readAllBytes(Path.of("src/test/resources/written/arrow-groups.parquet"))));
+    assertThat(
+            run(
+                jobs,
+                new RowGroupSkippingTest.Days(),
+                "/groups",
+                is("day", LocalDate.of(2026, 12, 8))))
+        .containsEntry(Counters.SKIPPED_ROW_GROUPS, 5L)
+        .containsEntry(Counters.MAP_INPUT_RECORDS, 3L);
+
+    Chain check = new InputCheckTest.Check(Optional.of(InputCheckTest.Sale.class));
+    Map.of(
+            "/out",
+            "column shop",
+            "/in/a",
+            "column shop",
+            "/nowhere",
+            "/nowhere",
+            "/cut",
+            InputCheckTest.Check.PASSED)
+        .forEach(
+            (input, message) ->
+                assertThatThrownBy(
+                        () -> await(jobs.run(check, List.of(input), "/checked", Map.of())))
+                    .hasCauseInstanceOf(InvalidJobException.class)
+                    .hasMessageContaining(message));
+  }
+
+  private static Map<String, Long> run(MapReduceNode jobs, Job job, String input, Term term) {
+    JobStatus begun =
+        await(
+            jobs.submit(job, List.of(input), "/" + UUID.randomUUID(), TableJobs.map(where(term))));
+    JobStatus ended = await(jobs.client().whenEnded(begun.job()));
+    assertThat(ended.error()).isEmpty();
+    return ended.counters();
   }
 }

@@ -194,7 +194,7 @@ final class Footer {
     long middle = (start + end) / 2;
     // A split of no bytes is a sample, and takes the group in which it lies.
     if (split.length() == 0
-        ? (filtered ? split.start() < dataEnd : groups.isEmpty() && split.start() < end)
+        ? (filtered ? split.start() < split.fileLength() : groups.isEmpty() && split.start() < end)
         : split.start() <= middle && middle < split.end()) {
       groups.add(new Group(rows, group.num_rows, chunks));
     }
