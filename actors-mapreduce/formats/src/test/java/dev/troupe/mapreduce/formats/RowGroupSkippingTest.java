@@ -232,8 +232,9 @@ class RowGroupSkippingTest {
     assertThat(skipped(ARROW, is("span", "PT5S"))).isZero();
     assertThat(skipped(ARROW, is("instant", LocalDateTime.of(2026, 10, 25, 2, 20)))).isZero();
     assertThat(skipped(ARROW, is("nowhere", 1))).isZero();
-    assertThat(skipped(WRITTEN.resolve("spark-legacy-dates.parquet"), is("date", LocalDate.MIN)))
-        .isZero();
+    Path julian = WRITTEN.resolve("spark-legacy-dates.parquet");
+    assertThat(skipped(julian, is("day", LocalDate.MIN))).isZero();
+    assertThat(skipped(julian, is("day", LocalDate.MAX))).isOne();
   }
 
   /** pyarrow's file with another footer. */
