@@ -207,7 +207,10 @@ public final class GfsJobFiles implements JobFiles {
   @InternalApi
   public CompletionStage<byte[]> read(Split bytes) {
     return said(
-        whole(splits.read(bytes, bytes.start(), bytes.length())).thenApply(ByteString::toArray));
+        splits
+            .stat(bytes)
+            .thenCompose(file -> gfs.readAt(file, bytes.start(), Math.toIntExact(bytes.length())))
+            .thenApply(ByteString::toArray));
   }
 
   @Override

@@ -156,12 +156,19 @@ class FolderSkippingTest {
     new Random(1).longs(30_000).forEach(noise -> many.append("0,").append(noise).append('\n'));
     jobs.file("in/shop_id=1/long.csv", many.toString());
     gzip("in/shop_id=1/long.csv.gz", many.toString());
-    BinaryFilesTest.avro(jobs.file("in/shop_id=1/a.avro", ""), "deflate", 10);
+    BinaryFilesTest.avro(jobs.file("in/shop_id=1/a.avro", ""), "null", 10_000);
+    byte[] noise = new byte[100_000];
+    new Random(1).nextBytes(noise);
+    parquet(
+        "in/shop_id=1/long",
+        List.of(Column.of("id", Kind.LONG), Column.of("noise", Kind.BYTES)),
+        0L,
+        noise);
     parquet("in/shop_id=__HIVE_DEFAULT_PARTITION__/a", List.of(Column.of("id", Kind.LONG)), 0L);
     jobs.file("in/shop_id=1/rows.jsonl", "{\"id\":1}\n{\"id\":2,\"shop_id\":2}\n");
     jobs.file("in/shop_id=02/a.csv", "id\n3\n");
 
-    assertThat(run("in", where(is("shopId", 2L)))).isEqualTo(new Result(List.of(1L, 2L, 3L), 4, 0));
+    assertThat(run("in", where(is("shopId", 2L)))).isEqualTo(new Result(List.of(1L, 2L, 3L), 5, 0));
   }
 
   @Test

@@ -17,6 +17,7 @@ import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Outline;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
 import dev.troupe.mapreduce.task.table.RangeCut;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,9 @@ public final class FolderSkipping {
 
   /** More files would take too long. The tasks of the others still skip Parquet's row groups. */
   private static final int MOST_FILES = 20_000;
+
+  /** Such a file is read with one request. */
+  private static final int SHORT_FILE = 64 << 10;
 
   /** Several footers are in memory at once. */
   private static final int LONGEST_FOOTER = 4 << 20;
@@ -84,17 +88,26 @@ public final class FolderSkipping {
   }
 
   private CompletionStage<Optional<Outline>> outline(Split file) {
-    Range first = new Range(0, Math.min(file.length(), PackedFormat.HEAD));
+    Range first = new Range(0, file.length() <= SHORT_FILE ? file.length() : PackedFormat.HEAD);
     return read(file, first)
         .thenCompose(
-            head -> {
-              Optional<RangeCut> cut = TableInput.ranges(job, Outlines.end(file), head);
-              if (cut.isPresent()) {
-                return outline(file, cut.get());
-              }
-              Split beginning = Outlines.beginning(file);
-              return source.read(beginning).thenApply(bytes -> Outlines.ofText(job, file, bytes));
-            });
+            bytes ->
+                bytes.length < first.length()
+                    ? completedFuture(Optional.empty())
+                    : outline(file, first, bytes));
+  }
+
+  private CompletionStage<Optional<Outline>> outline(Split file, Range first, byte[] bytes) {
+    byte[] head = Arrays.copyOf(bytes, Math.min(bytes.length, PackedFormat.HEAD));
+    Optional<RangeCut> cut = TableInput.ranges(job, Outlines.end(file), head);
+    if (cut.isPresent()) {
+      cut.get().show(first, bytes);
+      return outline(file, cut.get());
+    }
+    return (first.end() == file.end()
+            ? completedFuture(bytes)
+            : source.read(Outlines.beginning(file)))
+        .thenApply(beginning -> Outlines.ofText(job, file, beginning));
   }
 
   private CompletionStage<Optional<Outline>> outline(Split file, RangeCut cut) {
