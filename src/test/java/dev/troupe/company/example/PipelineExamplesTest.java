@@ -1,0 +1,80 @@
+package dev.troupe.company.example;
+
+import static dev.troupe.mapreduce.pipeline.Aggregate.count;
+import static dev.troupe.mapreduce.pipeline.Aggregate.custom;
+import static dev.troupe.mapreduce.pipeline.Aggregate.mean;
+import static dev.troupe.mapreduce.pipeline.Aggregate.ofPresent;
+import static dev.troupe.mapreduce.pipeline.Ordering.ascending;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.company.example.CountWords.Word;
+import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.pipeline.Aggregate;
+import dev.troupe.mapreduce.pipeline.InMemory;
+import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.pipeline.Table;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Runs the snippets of the page on pipelines. */
+class PipelineExamplesTest {
+  record Visit(String user, long time, Optional<Integer> rating) {}
+
+  record Rated(String user, long visits, Optional<Double> rating, long hours) {}
+
+  record Pause(String user, long seconds) {}
+
+  private static List<Object> run(Function<Table<Visit>, Table<?>> query) {
+    Pipeline pipeline = in -> query.apply(in.read(Visit.class)).write(OutputKind.CSV);
+    return InMemory.run(
+        pipeline,
+        List.of(
+            new Visit("a", 3_700, Optional.of(4)),
+            new Visit("b", 5, Optional.empty()),
+            new Visit("a", 100, Optional.of(1))));
+  }
+
+  @Test
+  void wordsAreCounted() {
+    assertThat(InMemory.run(new CountWords(), List.of("to be", "", " be")))
+        .containsExactlyInAnyOrder(new Word("to", 1), new Word("be", 2));
+  }
+
+  private static Table<Rated> rated(Table<Visit> visits) {
+    Aggregate<Visit, Long> hours =
+        custom(0L, (bits, v) -> bits | (1L << (v.time() / 3600 % 24)), (a, b) -> a | b, b -> b);
+    return visits
+        .groupBy(Visit::user)
+        .aggregate(Rated.class, count(), ofPresent(Visit::rating, mean(r -> r)), hours);
+  }
+
+  @Test
+  void aggregatesLeaveOutMissingValues() {
+    assertThat(run(PipelineExamplesTest::rated))
+        .containsExactlyInAnyOrder(
+            new Rated("a", 2, Optional.of(2.5), 3), new Rated("b", 1, Optional.empty(), 1));
+  }
+
+  private static Table<Pause> pauses(Table<Visit> visits) {
+    return visits
+        .groupBy(Visit::user)
+        .inOrder(
+            ascending(Visit::time),
+            Pause.class,
+            (user, rows, out) -> {
+              Visit last = null;
+              for (Visit visit : rows) {
+                out.accept(new Pause(user, last == null ? 0 : visit.time() - last.time()));
+                last = visit;
+              }
+            });
+  }
+
+  @Test
+  void aGroupComesInOrder() {
+    assertThat(run(PipelineExamplesTest::pauses))
+        .containsExactlyInAnyOrder(new Pause("a", 0), new Pause("a", 3_600), new Pause("b", 0));
+  }
+}
