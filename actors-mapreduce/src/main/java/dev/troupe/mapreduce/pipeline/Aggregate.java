@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import java.util.Optional;
 
 /** Makes one value of many rows. Tasks aggregate their own rows before the shuffle. */
+@SuppressWarnings("UnusedTypeParameter") // They tie it to its rows and its result.
 public final class Aggregate<T, R> {
   private final Aggregator aggregator;
 
