@@ -294,6 +294,11 @@ public final class JobClasses {
     return own.or(this::grouping);
   }
 
+  /** The memory in which a map task sorts. */
+  int sortBytes(EngineSettings settings) {
+    return stage == null ? settings.bufferBytes() : stage.sortBytes(settings.bufferBytes());
+  }
+
   /** Which keys share a call of the reducer; empty if each key has its own. */
   Optional<Grouping> grouping() {
     return job.partitioner().isEmpty() ? Optional.empty() : Grouping.of(job, keys());

@@ -79,7 +79,7 @@ final class MapOutput implements MapSink {
             new SortSettings(
                 task.folder(),
                 partitions,
-                settings.bufferBytes(),
+                classes.sortBytes(settings),
                 settings.mergeFanIn(),
                 settings.deflate(),
                 read -> status.alive()),

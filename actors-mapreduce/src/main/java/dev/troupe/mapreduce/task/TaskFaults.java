@@ -11,8 +11,12 @@ final class TaskFaults {
   private TaskFaults() {}
 
   /** Runs a task; whatever goes wrong comes out as a {@link TaskFailure}. */
-  static <T> T guard(JobSpec job, String who, TaskStatus status, Callable<T> task)
+  static <T> T guard(JobSpec job, String name, TaskStatus status, Callable<T> task)
       throws TaskFailure {
+    boolean isStage = PipelineStage.is(job);
+    String who = isStage ? "the pipeline" : name;
+    // Behind its inputs a pipeline's records are whole blocks or groups, which must not be skipped.
+    status.hideRecords(isStage && !StageClasses.readsSource(job));
     try {
       return FormerRules.during(job, task);
     } catch (FaultException e) {
@@ -20,18 +24,14 @@ final class TaskFaults {
     } catch (InvalidJobException e) {
       throw new TaskFailure(Fault.of(Fault.Kind.BAD_JOB, e.getMessage()), e);
     } catch (UserCodeException e) {
-      throw userCode(job, who, status, e.getCause());
+      throw userCode(who, status, e.getCause());
     } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
-      throw userCode(job, who, status, e);
+      throw userCode(who, status, e);
     }
   }
 
-  private static TaskFailure userCode(
-      JobSpec job, String name, TaskStatus status, Throwable thrown) {
-    boolean isStage = StageClasses.isStage(job);
-    String who = isStage ? "the pipeline" : name;
-    // Behind its sources a stage's records are whole blocks or groups, which must not be skipped.
-    long record = isStage && !StageClasses.readsSource(job) ? -1 : status.record();
+  private static TaskFailure userCode(String who, TaskStatus status, Throwable thrown) {
+    long record = status.record();
     String where = record < 0 ? who + " fails" : who + " fails on record " + record;
     return new TaskFailure(UserTrace.fault(thrown, where, record), thrown);
   }

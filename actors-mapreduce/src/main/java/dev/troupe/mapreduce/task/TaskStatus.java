@@ -21,6 +21,9 @@ public final class TaskStatus {
   private final ByteBuffer pauses;
   private long signs;
 
+  /** The sign bit while records are hidden: their numbers then show progress, but name none. */
+  private long hidden;
+
   public TaskStatus(ByteBuffer memory) {
     this.memory = memory;
     // A program that was compiled against fd3f04f6 has 32 for BYTES.
@@ -60,7 +63,12 @@ public final class TaskStatus {
   }
 
   void record(long number) {
-    memory.putLong(RECORD, number);
+    memory.putLong(RECORD, number | hidden);
+  }
+
+  /** Keeps a failure, and the death of the JVM, from being blamed on a record (§4.6). */
+  void hideRecords(boolean hide) {
+    hidden = hide ? Long.MIN_VALUE : 0;
   }
 
   /** Says that something goes on. */
@@ -92,7 +100,7 @@ public final class TaskStatus {
    * worker.
    */
   public long record() {
-    return pauses() == 0 ? memory.getLong(RECORD) : -1;
+    return pauses() == 0 ? Math.max(-1, memory.getLong(RECORD)) : -1;
   }
 
   /** Differs from what it was if anything has gone on since. */

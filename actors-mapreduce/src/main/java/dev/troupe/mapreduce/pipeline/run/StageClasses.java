@@ -9,7 +9,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.type.RowType;
-import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.type.TypeArguments;
 import java.lang.reflect.Type;
@@ -37,14 +37,17 @@ public final class StageClasses {
         : Optional.empty();
   }
 
-  /** Whether the job, or the job of one of its inputs, is a stage. */
-  public static boolean isStage(JobSpec job) {
-    return StageMapper.class.getName().equals(job.parameters().get(MapperInputs.mapper(0)));
-  }
-
   /** Whether the job is that of one input, which is one of the pipeline's own. */
   public static boolean readsSource(JobSpec job) {
     return job.parameters().containsKey(StageJob.FEED) && job.input() != InputKind.PAIRS;
+  }
+
+  /** The part of a sort buffer that the job's tasks may use: broadcast tables take the rest. */
+  public int sortBytes(int usual) {
+    return SideFiles.of(job.parameters()).keySet().stream()
+            .anyMatch(name -> name.startsWith(StageJob.BROADCAST_FILE))
+        ? usual / 2
+        : usual;
   }
 
   /** Says what the mapper takes and emits. */

@@ -21,6 +21,7 @@ import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
@@ -48,12 +49,6 @@ public record StageJob(
     Plan plan, Stage stage, String path, Map<Integer, Steps.Step> done, boolean small)
     implements Job {
 
-  /** The parameter with the stage's number, counted from 1. */
-  public static final String NUMBER = "job.stage.number";
-
-  /** The parameter with the number of the pipeline's stages. */
-  public static final String COUNT = "job.stage.count";
-
   /** The counter of the rows that a stage has read. */
   public static final String ROWS_IN = "rows in";
 
@@ -61,6 +56,7 @@ public record StageJob(
   public static final String ROWS_OUT = "rows out";
 
   static final String PLAN_FILE = "troupe-pipeline-plan";
+  static final String BROADCAST_FILE = "troupe-broadcast-";
   static final String FEED = "job.stage.feed";
   static final String INPUT_ROW = "job.stage.input-row";
   static final String OUTPUT_ROW = "job.stage.output-row";
@@ -71,7 +67,7 @@ public record StageJob(
   private static final int MOST_BUCKETS = 16_384;
 
   static String broadcastFile(int stage) {
-    return "troupe-broadcast-" + stage;
+    return BROADCAST_FILE + stage;
   }
 
   static long broadcastLimit(Parameters parameters) {
@@ -126,8 +122,7 @@ public record StageJob(
     job.name(
             "%s, stage %s of %s: %s"
                 .formatted(plan.name(), stage.number(), count, stage.describe()))
-        .parameter(NUMBER, String.valueOf(stage.number()))
-        .parameter(COUNT, String.valueOf(count))
+        .parameter(PipelineStage.NUMBER, String.valueOf(stage.number()))
         .sideFile(PLAN_FILE, path);
     for (BroadcastJoin join : stage.broadcasts()) {
       job.sideFile(

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.input.Readers;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.type.Codecs;
@@ -33,7 +34,7 @@ record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsVal
   Stage stage(ClassLoader loader) {
     try {
       Plan plan = Plan.of(Files.readAllBytes(context.sideFile(StageJob.PLAN_FILE)), loader);
-      return plan.stages().get((int) parameters().get(StageJob.NUMBER, 0) - 1);
+      return plan.stages().get((int) parameters().get(PipelineStage.NUMBER, 0) - 1);
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
