@@ -20,7 +20,7 @@ class ApiPageTest {
   private static final String PAGE = "docs/reference/api.md";
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (`.*?`) \\| (.*) \\|$");
   private static final Pattern CODE = Pattern.compile("`(.*?)`");
-  private static final Pattern TYPE = Pattern.compile("`([A-Z]\\w*)`");
+  private static final Pattern TYPE = Pattern.compile("`((?:[a-z]+\\.)?[A-Z]\\w*)`");
   private static final String OVERVIEW =
       """
       <!-- ApiPageTest writes this file from %s. -->

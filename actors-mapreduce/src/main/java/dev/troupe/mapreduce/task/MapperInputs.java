@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +23,9 @@ public final class MapperInputs {
    * lack of the class, instead of mapping all inputs alike.
    */
   public static final String SEVERAL = "(a mapper for each input)";
+
+  /** As a {@link #parameter} of one input, it replaces the job's size of splits. */
+  public static final String SPLIT_BYTES = "job.stage.split-bytes";
 
   private MapperInputs() {}
 
@@ -97,6 +101,7 @@ public final class MapperInputs {
   }
 
   private static JobSpec only(JobSpec job, int input) {
+    Parameters own = new Parameters(parametersOf(job, input));
     return new JobSpec(
         job.name(),
         job.parameters().getOrDefault(mapper(input), SEVERAL + " " + input),
@@ -108,8 +113,8 @@ public final class MapperInputs {
         List.of(job.inputs().get(input)),
         job.outputFolder(),
         job.reducers(),
-        job.splitBytes(),
-        parametersOf(job, input),
+        own.get(SPLIT_BYTES, job.splitBytes()),
+        own.asMap(),
         job.jar(),
         job.attempts(),
         job.silence(),

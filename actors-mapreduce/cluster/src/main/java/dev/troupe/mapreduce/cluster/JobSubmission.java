@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.leftover.FolderLease;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.TaskFailure;
 import java.io.IOException;
 import java.util.List;
@@ -140,7 +141,9 @@ public record JobSubmission(
         Job job, List<String> inputs, String output, Map<String, String> parameters)
         throws InterruptedException {
       JobSpec spec = withBounds(describe(job, inputs, output, parameters, folder));
-      String id = JobPreparation.newId(job.getClass().getName());
+      String id =
+          JobPreparation.newId(
+              PipelineStage.is(spec) ? spec.name().split(":", 2)[0] : job.getClass().getName());
       JobStatus begun = await(registry.submit(id, spec));
       try {
         return watch.untilEnd(begun);

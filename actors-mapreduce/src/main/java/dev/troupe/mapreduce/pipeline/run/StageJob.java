@@ -158,6 +158,7 @@ public record StageJob(
     own.accept(FEED, String.valueOf(number));
     if (!(feed.origin() instanceof Node.Source source)) {
       job.input(number, InputKind.PAIRS);
+      own.accept(MapperInputs.SPLIT_BYTES, "0"); // the user has chosen a size for other files
       return;
     }
     job.input(number, source.kind());
