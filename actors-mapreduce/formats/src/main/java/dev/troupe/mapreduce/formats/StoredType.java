@@ -29,7 +29,8 @@ public record StoredType(
 
   public static final StoredType INT = fromNumber(Kind.INT, number -> (int) number);
   public static final StoredType LONG = fromNumber(Kind.LONG, number -> number);
-  public static final StoredType DATE = fromNumber(Kind.DATE, LocalDate::ofEpochDay);
+  public static final StoredType DOUBLE = fromNumber(Kind.DOUBLE, Double::longBitsToDouble);
+  public static final StoredType DATE = fromNumber(Kind.DATE, StoredType::date);
   public static final StoredType STRING = fromBytes(Kind.STRING, Rows::text);
   public static final StoredType BYTES = fromBytes(Kind.BYTES, bytes -> bytes);
   public static final StoredType UUID_TEXT =
@@ -38,6 +39,21 @@ public record StoredType(
           bytes ->
               new UUID(ByteBuffer.wrap(bytes).getLong(), ByteBuffer.wrap(bytes).getLong(Long.BYTES))
                   .toString());
+
+  /** From 1970 to 2059, each made once. Threads may race for them, as dates are immutable. */
+  private static final LocalDate[] DAYS = new LocalDate[1 << 15];
+
+  private static LocalDate date(long day) {
+    if (day < 0 || day >= DAYS.length) {
+      return LocalDate.ofEpochDay(day);
+    }
+    LocalDate date = DAYS[(int) day];
+    if (date == null) {
+      date = LocalDate.ofEpochDay(day);
+      DAYS[(int) day] = date;
+    }
+    return date;
+  }
 
   public static StoredType fromNumber(Kind kind, LongFunction<Object> value) {
     return new StoredType(Column.of("", kind), value, null);
@@ -78,6 +94,12 @@ public record StoredType(
 
   public boolean is(Kind kind) {
     return column.kind() == kind;
+  }
+
+  /** Whether the stored number is the value itself, or a double's bits. */
+  @SuppressWarnings("ReferenceEquality") // Functions have no other equality.
+  public boolean isBare() {
+    return ofNumber == INT.ofNumber || ofNumber == LONG.ofNumber || ofNumber == DOUBLE.ofNumber;
   }
 
   /** Whether it is Parquet's oldest timestamp, the only one that is stored as bytes. */

@@ -16,6 +16,17 @@ final class CompilerHints {
               "ReduceRun$Emitter::emit",
               "CombinerCalls::combine",
               "rows.RowReader::next",
+              "rows.RowReader::takeRow",
+              "rows.RecordRowReader::findNext",
+              "table.BinaryRows::next",
+              "batch.RecordBatch::begin",
+              "batch.ComponentColumn::fill",
+              "batch.ColumnVector::make",
+              "batch.DictionaryFilter::stays",
+              "generated.RecordCode$Lazy::count",
+              "type.RecordCodec::writeEach",
+              "type.RecordCodec::readEach",
+              "output.TableWriter::write",
               "input.LineReader::next",
               "input.LineScanner::fill",
               "input.LineScanner::skipLine",
@@ -36,10 +47,23 @@ final class CompilerHints {
           .map("dev.troupe.mapreduce.task."::concat)
           .toList();
 
+  /** In the module of Parquet, which a node may lack. */
+  static final List<String> NOT_INLINED_OF_PARQUET =
+      Stream.of(
+              "LeafReader::decode",
+              "LeafReader::nextPage",
+              "LeafWriter::endPage",
+              "ParquetWriter::beginGroup",
+              "ParquetWriter::endFullPages",
+              "ParquetWriter::endGroup")
+          .map("dev.troupe.mapreduce.formats.parquet."::concat)
+          .toList();
+
   private CompilerHints() {}
 
   static List<String> options() {
-    return Stream.concat(Stream.of("quiet"), NOT_INLINED.stream().map("dontinline,"::concat))
+    Stream<String> methods = Stream.concat(NOT_INLINED.stream(), NOT_INLINED_OF_PARQUET.stream());
+    return Stream.concat(Stream.of("quiet"), methods.map("dontinline,"::concat))
         .map("-XX:CompileCommand="::concat)
         .toList();
   }

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.filter;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import java.util.List;
+import java.util.Map;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -58,7 +59,11 @@ public record RowFilter(List<Term> terms) {
 
   /** The filter of a job with one mapper; {@link #NONE} if it declares none. */
   public static RowFilter of(JobSpec job) {
-    String text = job.parameters().getOrDefault(PARAMETER, "");
+    return of(job.parameters());
+  }
+
+  public static RowFilter of(Map<String, String> parameters) {
+    String text = parameters.getOrDefault(PARAMETER, "");
     return text.isEmpty() ? NONE : FilterText.parse(text);
   }
 

@@ -1,6 +1,11 @@
 package dev.troupe.mapreduce.task.rows;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.batch.ComponentColumn;
+import dev.troupe.mapreduce.task.batch.RecordBatch;
+import dev.troupe.mapreduce.task.batch.RowBatch;
+import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
@@ -8,6 +13,8 @@ import dev.troupe.mapreduce.task.table.Conversion;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.Scalars;
 import dev.troupe.mapreduce.task.type.RecordAccess;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +24,8 @@ import java.util.stream.Stream;
 /** Fills a user's record from the columns that have its components' names. */
 final class RecordRowReader extends RowReader {
   private final List<Column> fields;
+  private final Class<?> type;
+  private final RowFilter filter;
   private final RecordAccess access;
   private final Conversion ofFolders = new Conversion(ofFolders(), Conversion.Aim.RECORDS);
   private final Object[] constants;
@@ -30,13 +39,18 @@ final class RecordRowReader extends RowReader {
   /** The components for which no row has had a column so far. */
   private final Set<String> unseen;
 
+  /** Null before the first row, and for a file that has no batches. */
+  private RecordBatch records;
+
   private Conversion conversion;
   private long count;
 
   RecordRowReader(Column record, Rows rows, String path, Parameters parameters, BadInput bad) {
     super(rows, path, parameters, bad);
     fields = record.children();
-    access = RecordAccess.of(record.declared());
+    type = record.declared();
+    filter = RowFilter.of(parameters.asMap());
+    access = RecordAccess.of(type);
     constants = new Object[fields.size()];
     sources = new int[fields.size()];
     ready =
@@ -58,6 +72,70 @@ final class RecordRowReader extends RowReader {
         unseen.remove(fields.get(i).name());
       }
     }
+    RowBatch batch = rows.batch();
+    if (batch != null) {
+      records = new RecordBatch(batch, type, components(batch, columns), filter);
+      records.begin(batch.index() + 1);
+    }
+  }
+
+  private List<ComponentColumn> components(RowBatch batch, List<Column> columns) {
+    List<ComponentColumn> all = new ArrayList<>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      int i = all.size();
+      all.add(
+          sources[i] < 0
+              ? new ComponentColumn(component.getType(), fields.get(i), constants[i])
+              : new ComponentColumn(
+                  component.getType(),
+                  fields.get(i),
+                  batch.vector(sources[i]),
+                  columns.get(sources[i]),
+                  conversion));
+    }
+    return all;
+  }
+
+  @Override
+  public boolean next() {
+    if (records == null || !records.isMade() || !records.hasNext()) {
+      return findNext();
+    }
+    value = records.next();
+    count++;
+    return true;
+  }
+
+  private boolean findNext() {
+    while (records == null) {
+      if (!rows.next()) {
+        return false;
+      } else if (takeRow()) {
+        return true;
+      }
+    }
+    while (records.hasNext() || nextBatch()) {
+      value = records.next();
+      if (records.isMade()) {
+        count++;
+        return true;
+      } else if (takeRow()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Goes on to a batch in which a row is chosen. */
+  private boolean nextBatch() {
+    while (!records.hasNext()) {
+      records.end();
+      if (!rows.next()) {
+        return false;
+      }
+      records.begin(0);
+    }
+    return true;
   }
 
   private Object fromFolder(Column field, List<String> inFile) {
@@ -96,6 +174,9 @@ final class RecordRowReader extends RowReader {
   public void close() {
     if (count > 0) {
       unseen.forEach(name -> bad.count("rows without the column " + name, count));
+    }
+    if (records != null && records.dropped() > 0) {
+      bad.count(Counters.MAP_INPUT_RECORDS, records.dropped());
     }
     super.close();
   }

@@ -24,11 +24,11 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   final Rows rows;
   final BadInput bad;
   final Map<String, String> folders;
+  Object value;
 
   private final Parameters parameters;
   private Scalars scalars;
   private List<Column> bound;
-  private Object value;
 
   RowReader(Rows rows, String path, Parameters parameters, BadInput bad) {
     this.rows = rows;
@@ -53,33 +53,41 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   abstract Object make(Object[] values);
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // See Rows.columns.
   public boolean next() {
     while (rows.next()) {
-      try {
-        if (rows.columns() != bound) {
-          rebind();
-        }
-        value = make(rows.value());
+      if (takeRow()) {
         return true;
-      } catch (BadValue e) {
-        // A column that a whole file lacks is no bad record.
-        if (bound == null && rows.syntax() != Rows.Syntax.JSON) {
-          throw bad.failure(
-              rows.where(),
-              e.getMessage()
-                  + (rows.syntax().isCsv()
-                      ? "; -D csv.skip-lines=N passes over lines above the header"
-                      : ""));
-        }
-        if (isEmptyCsvRow()) {
-          bad.count(Counters.EMPTY_ROWS, 1);
-        } else {
-          bad.found(rows.where(), e.getMessage());
-        }
       }
     }
     return false;
+  }
+
+  /** Makes the value of the current row; false if that is left out. */
+  @SuppressWarnings("ReferenceEquality") // See Rows.columns.
+  final boolean takeRow() {
+    try {
+      if (rows.columns() != bound) {
+        rebind();
+      }
+      value = make(rows.value());
+      return true;
+    } catch (BadValue e) {
+      // A column that a whole file lacks is no bad record.
+      if (bound == null && rows.syntax() != Rows.Syntax.JSON) {
+        throw bad.failure(
+            rows.where(),
+            e.getMessage()
+                + (rows.syntax().isCsv()
+                    ? "; -D csv.skip-lines=N passes over lines above the header"
+                    : ""));
+      }
+      if (isEmptyCsvRow()) {
+        bad.count(Counters.EMPTY_ROWS, 1);
+      } else {
+        bad.found(rows.where(), e.getMessage());
+      }
+      return false;
+    }
   }
 
   /** Spreadsheets save such rows below their data. */

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.batch.RowBatch;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -84,7 +85,16 @@ public final class BinaryRows implements Rows {
 
   @Override
   public Object[] value() {
-    return rows.value();
+    try {
+      return rows.value();
+    } catch (RuntimeException e) {
+      throw fault(e);
+    }
+  }
+
+  @Override
+  public RowBatch batch() {
+    return onlyColumns ? null : rows.batch();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.generated.RecordCode;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.type.RecordAccess;
 import java.lang.reflect.Type;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -24,53 +24,65 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public final class OutputColumns {
-  /** Where a column's value is. The access is null if it is the whole key or value. */
-  private record Source(
-      Column column, boolean inKey, RecordAccess access, int component, boolean isPlain) {}
+  /** The key's or the value's columns in a row. The access is null if it is one column. */
+  private record Side(List<Column> columns, RecordAccess access, RecordCode.Lazy generated) {
+    static Side of(String name, Type type) {
+      if (type == Nothing.class) {
+        return new Side(List.of(), null, null);
+      }
+      Column whole = RecordColumns.of(name, type);
+      return whole.kind() != Kind.RECORD || whole.optional()
+          ? new Side(List.of(whole), null, null)
+          : new Side(
+              whole.children(), RecordAccess.of(whole.declared()), RecordCode.of(whole.declared()));
+    }
+
+    void spread(Object whole, Object[] row, int from) {
+      RecordCode code = generated == null ? null : generated.use(1);
+      if (code != null) {
+        try {
+          code.spread(whole, row, from);
+          return;
+        } catch (Throwable e) {
+          RecordCode.rethrowIfFatal(e);
+        }
+      }
+      for (int i = 0; i < columns.size(); i++) {
+        row[from + i] = access == null ? whole : access.get(whole, i);
+      }
+    }
+  }
 
   private final List<Column> columns;
 
   /** Null if the key is a row already. */
-  private final Source[] sources;
+  private final Side keys;
 
+  private final Side values;
+  private final int keyColumns;
+  private final boolean[] isPlain;
   private final Object[] row;
 
   /** Throws an {@link InvalidJobException} if these types make no table. */
   public OutputColumns(JobSpec job, Type key, Type value) {
-    sources =
-        areFoundLater(job)
-            ? null
-            : Stream.concat(sources(true, key), sources(false, value)).toArray(Source[]::new);
+    keys = areFoundLater(job) ? null : Side.of("key", key);
+    values = keys == null ? null : Side.of("value", value);
+    keyColumns = keys == null ? 0 : keys.columns.size();
     columns =
-        sources == null
+        keys == null
             ? Convert.columns(new Parameters(job.parameters()))
-            : Stream.of(sources).map(Source::column).toList();
+            : Stream.concat(keys.columns.stream(), values.columns.stream()).toList();
     row = new Object[columns.size()];
+    isPlain = new boolean[row.length];
+    for (int i = 0; i < row.length; i++) {
+      isPlain[i] = isPlain(columns.get(i));
+    }
     check(TableParameters.folders(job));
   }
 
   /** Whether only the job's tasks know its columns. */
   public static boolean areFoundLater(JobSpec job) {
     return job.mapper().equals(Convert.Copy.class.getName());
-  }
-
-  private static Stream<Source> sources(boolean inKey, Type type) {
-    if (type == Nothing.class) {
-      return Stream.empty();
-    }
-    Column whole = RecordColumns.of(inKey ? "key" : "value", type);
-    if (whole.kind() != Kind.RECORD || whole.optional()) {
-      return Stream.of(new Source(whole, inKey, null, 0, isPlain(whole)));
-    }
-    return IntStream.range(0, whole.children().size())
-        .mapToObj(
-            i ->
-                new Source(
-                    whole.child(i),
-                    inKey,
-                    RecordAccess.of(whole.declared()),
-                    i,
-                    isPlain(whole.child(i))));
   }
 
   private static boolean isPlain(Column column) {
@@ -100,14 +112,19 @@ public final class OutputColumns {
 
   /** The pair's plain values, in an array that is used again. */
   public Object[] row(Object key, Object value) {
-    if (sources == null) {
+    if (keys == null) {
       return (Object[]) key;
     }
+    if (keyColumns > 0) {
+      keys.spread(key, row, 0);
+    }
+    if (keyColumns < row.length) {
+      values.spread(value, row, keyColumns);
+    }
     for (int i = 0; i < row.length; i++) {
-      Source source = sources[i];
-      Object whole = source.inKey ? key : value;
-      Object own = source.access == null ? whole : source.access.get(whole, source.component);
-      row[i] = source.isPlain && own != null ? own : plain(own, source.column);
+      if (!isPlain[i] || row[i] == null) {
+        row[i] = plain(row[i], columns.get(i));
+      }
     }
     return row;
   }

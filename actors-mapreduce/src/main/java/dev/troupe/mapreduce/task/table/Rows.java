@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.task.batch.RowBatch;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
@@ -60,6 +61,11 @@ public interface Rows extends AutoCloseable {
    * long as they stay the same. A binary file knows them before its first row.
    */
   List<Column> columns();
+
+  /** Null unless all columns that are read come in batches. */
+  default RowBatch batch() {
+    return null;
+  }
 
   /** Known from the first row on. */
   default Syntax syntax() {

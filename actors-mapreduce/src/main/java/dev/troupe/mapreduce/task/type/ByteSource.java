@@ -31,6 +31,15 @@ public final class ByteSource {
     return end - position;
   }
 
+  /** Of the next byte in {@link #array()}. */
+  int position() {
+    return position;
+  }
+
+  void backTo(int earlier) {
+    position = earlier;
+  }
+
   /** The next byte, from 0 to 255. */
   public int next() {
     return array[advance(1)] & 0xff;
@@ -51,12 +60,16 @@ public final class ByteSource {
   /** Where so many bytes begin in {@link #array()}; the next read is behind them. */
   public int advance(int count) {
     if (count < 0 || count > end - position) {
-      throw new IllegalArgumentException(
-          "%s bytes are wanted where %s are left".formatted(count, end - position));
+      throw tooShort(count);
     }
     int at = position;
     position += count;
     return at;
+  }
+
+  private IllegalArgumentException tooShort(int count) {
+    return new IllegalArgumentException(
+        "%s bytes are wanted where %s are left".formatted(count, end - position));
   }
 
   public byte[] array() {

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.type;
 
+import dev.troupe.mapreduce.task.generated.RecordCode;
 import java.util.List;
 
 /** A record: its components one after the other, which also order it. */
@@ -7,6 +8,7 @@ final class RecordCodec implements Codec<Object> {
 
   private final Class<?> type;
   private final RecordAccess access;
+  private final RecordCode.Lazy generated;
 
   /** An array saves a cast to an interface for each component. */
   private final Codec<Object>[] codecs;
@@ -16,6 +18,7 @@ final class RecordCodec implements Codec<Object> {
     this.type = type;
     this.codecs = (Codec<Object>[]) codecs.toArray(new Codec<?>[0]);
     access = RecordAccess.of(type);
+    generated = RecordCode.of(type);
   }
 
   /** Which field a codec has found null. Of records within records the innermost names it. */
@@ -30,6 +33,21 @@ final class RecordCodec implements Codec<Object> {
 
   @Override
   public void write(Object value, ByteSink out) {
+    RecordCode code = generated.use(1);
+    if (code != null) {
+      int start = out.length();
+      try {
+        code.write(value, codecs, out);
+        return;
+      } catch (Throwable e) {
+        RecordCode.rethrowIfFatal(e);
+        out.cutTo(start);
+      }
+    }
+    writeEach(value, out);
+  }
+
+  private void writeEach(Object value, ByteSink out) {
     for (int i = 0; i < codecs.length; i++) {
       try {
         codecs[i].writePart(access.get(value, i), out);
@@ -41,6 +59,20 @@ final class RecordCodec implements Codec<Object> {
 
   @Override
   public Object read(ByteSource in) {
+    RecordCode code = generated.use(1);
+    if (code != null) {
+      int start = in.position();
+      try {
+        return code.read(codecs, in);
+      } catch (Throwable e) {
+        RecordCode.rethrowIfFatal(e);
+        in.backTo(start);
+      }
+    }
+    return readEach(in);
+  }
+
+  private Object readEach(ByteSource in) {
     Object[] values = new Object[codecs.length];
     for (int i = 0; i < values.length; i++) {
       values[i] = codecs[i].readPart(in);

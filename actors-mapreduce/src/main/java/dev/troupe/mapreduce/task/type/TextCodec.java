@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task.type;
 
+import java.nio.charset.StandardCharsets;
+
 /** Text: its UTF-8. */
 final class TextCodec implements Codec<String> {
 
@@ -31,6 +33,16 @@ final class TextCodec implements Codec<String> {
 
   @Override
   public String readPart(ByteSource in) {
+    byte[] array = in.array();
+    int start = in.position();
+    int last = start + in.remaining() - 1;
+    int end = start;
+    while (end < last && array[end] != 0) {
+      end++;
+    }
+    if (end < last && array[end + 1] == 0) { // nothing is escaped
+      return new String(array, in.advance(end - start + 2), end - start, StandardCharsets.UTF_8);
+    }
     whole.clear();
     BytesCodec.unescape(in, whole);
     part.set(whole.array(), 0, whole.length());

@@ -1,21 +1,33 @@
 package dev.troupe.mapreduce.task.type;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * Whole numbers in as few bytes as they need, ordered by value: a first byte that says how many
  * follow, 128 more than that for numbers from 0 on, 127 less than that for negative ones.
  */
-final class WholeNumbers {
+@InternalApi
+public final class WholeNumbers {
 
   private static final int ZERO = 0x80;
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private WholeNumbers() {}
 
-  static void write(long value, ByteSink out) {
+  public static void write(long value, ByteSink out) {
     long magnitude = value < 0 ? ~value : value;
     int bytes = (64 - Long.numberOfLeadingZeros(magnitude) + 7) >>> 3;
     int at = out.reserve(bytes + 1);
     byte[] array = out.array();
     array[at] = (byte) (value < 0 ? ZERO - 1 - bytes : ZERO + bytes);
+    if (at < array.length - Long.BYTES) { // one store, which may reach beyond the sink's length
+      LONG.set(array, at + 1, value << (Long.SIZE - 8 * bytes));
+      return;
+    }
     long rest = value;
     for (int i = at + bytes; i > at; i--) {
       array[i] = (byte) rest;
@@ -23,7 +35,7 @@ final class WholeNumbers {
     }
   }
 
-  static long read(ByteSource in) {
+  public static long read(ByteSource in) {
     int first = in.next();
     boolean negative = first < ZERO;
     int bytes = negative ? ZERO - 1 - first : first - ZERO;
@@ -33,6 +45,11 @@ final class WholeNumbers {
     int at = in.advance(bytes);
     byte[] array = in.array();
     long value = negative ? -1 : 0;
+    if (at <= array.length - Long.BYTES) {
+      // Two shifts, because Java takes one by 64 for none.
+      int half = Integer.SIZE - 4 * bytes;
+      return (((long) LONG.get(array, at) ^ value) >>> half >>> half) ^ value;
+    }
     for (int i = at; i < at + bytes; i++) {
       value = (value << 8) | (array[i] & 0xff);
     }

@@ -4,129 +4,57 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.zip.CRC32;
 import org.apache.parquet.bytes.BytesInput;
-import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.Encoding;
-import org.apache.parquet.column.page.DictionaryPage;
-import org.apache.parquet.column.page.PageWriter;
-import org.apache.parquet.column.statistics.SizeStatistics;
-import org.apache.parquet.column.statistics.Statistics;
-import org.apache.parquet.column.statistics.geospatial.GeospatialStatistics;
 import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.format.DataPageHeader;
 import org.apache.parquet.format.DictionaryPageHeader;
+import org.apache.parquet.format.Encoding;
 import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.PageType;
 import org.apache.parquet.format.Type;
 import org.apache.parquet.format.Util;
 
-/**
- * Compresses the pages that the library has encoded for one leaf, and keeps them until their row
- * group ends.
- */
-final class ChunkWriter implements PageWriter {
-  private static final int LONGEST_STATISTICS = 256;
-
-  /** Floats may be NaN, and the library would order our wide decimals as unsigned bytes. */
-  private static final Set<Type> WITH_BOUNDS =
-      EnumSet.of(Type.BOOLEAN, Type.INT32, Type.INT64, Type.BYTE_ARRAY);
-
+/** Compresses the encoded pages of one leaf, and keeps them until their row group ends. */
+final class ChunkWriter {
   private final ColumnMetaData chunk;
-  private final Statistics<?> statistics;
   private final List<byte[]> pieces = new ArrayList<>();
   private long dictionaryBytes;
 
-  ChunkWriter(ColumnDescriptor column, Type type, CompressionCodec codec) {
-    chunk =
-        new ColumnMetaData(type, new ArrayList<>(), List.of(column.getPath()), codec, 0, 0, 0, 0);
-    statistics = Statistics.createStats(column.getPrimitiveType());
+  ChunkWriter(List<String> path, Type type, CompressionCodec codec) {
+    chunk = new ColumnMetaData(type, new ArrayList<>(), path, codec, 0, 0, 0, 0);
   }
 
-  @Override
-  public void writePage(
-      BytesInput page,
-      int values,
-      int rows,
-      Statistics<?> ofPage,
-      SizeStatistics sizes,
-      GeospatialStatistics places,
-      Encoding repetitions,
-      Encoding definitions,
-      Encoding encoding)
-      throws IOException {
-    writePage(page, values, rows, ofPage, repetitions, definitions, encoding);
-  }
-
-  @Override
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The interface demands it.
-  public void writePage(
-      BytesInput page,
-      int values,
-      Statistics<?> ofPage,
-      Encoding repetitions,
-      Encoding definitions,
-      Encoding encoding)
-      throws IOException {
-    writePage(page, values, -1, ofPage, repetitions, definitions, encoding);
-  }
-
-  @Override
-  public void writePage(
-      BytesInput page,
-      int values,
-      int rows,
-      Statistics<?> ofPage,
-      Encoding repetitions,
-      Encoding definitions,
-      Encoding encoding)
+  /** Adds a page of version 1, which every reader knows. */
+  void addPage(
+      BytesInput page, int values, Encoding encoding, Encoding definitions, Encoding repetitions)
       throws IOException {
     DataPageHeader header =
         new DataPageHeader(values, used(encoding), used(definitions), used(repetitions));
     pieces.addAll(
         packed(new PageHeader().setType(PageType.DATA_PAGE).setData_page_header(header), page));
     chunk.num_values += values;
-    statistics.mergeStatistics(ofPage);
   }
 
-  @Override
-  public void writePageV2(
-      int rows,
-      int nulls,
-      int values,
-      BytesInput repetitions,
-      BytesInput definitions,
-      Encoding encoding,
-      BytesInput page,
-      Statistics<?> ofPage) {
-    throw new UnsupportedOperationException(
-        "the files have pages of version 1, which every reader knows");
-  }
-
-  @Override
-  public void writeDictionaryPage(DictionaryPage page) throws IOException {
+  void addDictionary(BytesInput page, int entries) throws IOException {
     DictionaryPageHeader header =
-        new DictionaryPageHeader(page.getDictionarySize(), used(page.getEncoding()));
+        new DictionaryPageHeader(entries, used(Encoding.PLAIN_DICTIONARY));
     long before = chunk.total_compressed_size;
     pieces.addAll(
         0,
         packed(
             new PageHeader().setType(PageType.DICTIONARY_PAGE).setDictionary_page_header(header),
-            page.getBytes()));
+            page));
     dictionaryBytes = chunk.total_compressed_size - before;
   }
 
-  private org.apache.parquet.format.Encoding used(Encoding encoding) {
-    var stored = org.apache.parquet.format.Encoding.valueOf(encoding.name());
-    if (!chunk.encodings.contains(stored)) {
-      chunk.encodings.add(stored);
+  private Encoding used(Encoding encoding) {
+    if (!chunk.encodings.contains(encoding)) {
+      chunk.encodings.add(encoding);
     }
-    return stored;
+    return encoding;
   }
 
   private List<byte[]> packed(PageHeader header, BytesInput page) throws IOException {
@@ -156,27 +84,10 @@ final class ChunkWriter implements PageWriter {
     if (dictionaryBytes > 0) {
       chunk.setDictionary_page_offset(offset);
     }
-    var stored = new org.apache.parquet.format.Statistics().setNull_count(statistics.getNumNulls());
-    if (WITH_BOUNDS.contains(chunk.type)
-        && statistics.hasNonNullValue()
-        && statistics.isSmallerThan(LONGEST_STATISTICS)) {
-      stored.setMin_value(statistics.getMinBytes()).setMax_value(statistics.getMaxBytes());
-    }
-    return chunk.setData_page_offset(offset + dictionaryBytes).setStatistics(stored);
+    return chunk.setData_page_offset(offset + dictionaryBytes);
   }
 
-  @Override
-  public long getMemSize() {
+  long packedBytes() {
     return chunk.total_compressed_size;
-  }
-
-  @Override
-  public long allocatedSize() {
-    return getMemSize();
-  }
-
-  @Override
-  public String memUsageString(String prefix) {
-    return prefix + " " + getMemSize() + " bytes";
   }
 }

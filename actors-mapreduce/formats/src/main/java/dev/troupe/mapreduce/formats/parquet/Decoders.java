@@ -1,10 +1,12 @@
 package dev.troupe.mapreduce.formats.parquet;
 
 import dev.troupe.mapreduce.formats.StoredType;
+import dev.troupe.mapreduce.task.batch.ColumnVector;
 import dev.troupe.mapreduce.task.table.Column;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.apache.parquet.bytes.ByteBufferInputStream;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ValuesType;
@@ -22,32 +24,62 @@ final class Decoders {
   /** What a decoded entry of a dictionary takes in the heap besides its bytes. */
   private static final int OBJECT_BYTES = 48;
 
+  /** The codes of a batch whose values are its entries. */
+  private static final int[] IN_ORDER = IntStream.range(0, LeafReader.LARGEST_BATCH).toArray();
+
   /** Levels, or indexes into a dictionary. */
   interface Numbers {
     void read(int[] into, int count);
   }
 
-  /** Plain values, none of which is missing. */
+  /** Values of which none is missing. */
   interface Values {
-    void read(Object[] into, int count);
+    /** Gives the vector its entries, and returns the values' codes, which nobody may change. */
+    int[] read(int count);
   }
 
   private final SchemaNode leaf;
   private final Type physical;
   private final StoredType type;
   private final int heapShare;
+  private final ColumnVector vector;
   private final int[] indexes = new int[LeafReader.LARGEST_BATCH];
+
+  // The entries of a batch that shares no dictionary. One of the two is null.
+  private final long[] numbers;
+  private final Object[] objects;
+
   private ByteBuffer dictionary;
+  private int dictionarySize;
+  private int longestValue;
   private int[] entryOffsets;
 
   /** The decoded dictionary, whose objects all rows share. Null if it is too large, or mutable. */
   private Object[] entries;
+
+  private long[] entryNumbers;
 
   Decoders(SchemaNode leaf, StoredType type, int heapShare) {
     this.leaf = leaf;
     this.type = type;
     this.heapShare = heapShare;
     physical = leaf.element().type;
+    boolean ofBytes =
+        physical == Type.BYTE_ARRAY
+            || physical == Type.FIXED_LEN_BYTE_ARRAY
+            || physical == Type.INT96;
+    numbers = ofBytes ? null : new long[LeafReader.LARGEST_BATCH];
+    objects = ofBytes ? new Object[LeafReader.LARGEST_BATCH] : null;
+    vector = new ColumnVector(type.isBare() ? type.column().kind() : null, type.ofNumber());
+  }
+
+  ColumnVector vector() {
+    return vector;
+  }
+
+  /** The most bytes of a value since the last dictionary began. */
+  int longestValue() {
+    return longestValue;
   }
 
   static int width(int highestLevel) {
@@ -79,17 +111,21 @@ final class Decoders {
   void setDictionary(ByteBuffer page, int size) {
     Objects.checkIndex(size, page.remaining() + 1);
     dictionary = page;
+    dictionarySize = size;
+    longestValue = 0;
     boolean shared =
         type.column().kind() != Column.Kind.BYTES
             && (long) size * OBJECT_BYTES + page.remaining() <= heapShare;
     entries = shared ? new Object[size] : null;
+    entryNumbers = shared && numbers != null ? new long[size] : null;
     entryOffsets = shared ? null : new int[size];
     if (shared) {
-      plain(page, entries, size);
+      plain(page, entryNumbers, entries, size);
     } else {
       for (int i = 0; i < size; i++) {
         entryOffsets[i] = page.position();
         int length = nextLength(page);
+        longestValue = Math.max(longestValue, length);
         page.position(page.position() + length);
       }
     }
@@ -100,44 +136,83 @@ final class Decoders {
     if (encoding == Encoding.RLE_DICTIONARY || encoding == Encoding.PLAIN_DICTIONARY) {
       int width = page.get();
       RunDecoder runs = new RunDecoder(page, width);
-      return (into, count) -> {
+      return count -> {
         runs.read(indexes, count);
-        lookUp(into, count);
+        return entries != null ? shared(count) : lookUp(count);
       };
     } else if (encoding == Encoding.PLAIN && physical != Type.BOOLEAN) {
-      return (into, count) -> plain(page, into, count);
+      return count -> {
+        plain(page, numbers, objects, count);
+        return inOrder();
+      };
     }
     ValuesReader reader = ofLibrary(page, encoding, ValuesType.VALUES, total);
-    return (into, count) -> {
+    return count -> {
       for (int i = 0; i < count; i++) {
-        into[i] = next(reader);
+        if (numbers != null) {
+          numbers[i] = nextNumber(reader);
+        } else {
+          objects[i] = type.ofBytes().apply(reader.readBytes().getBytes());
+        }
       }
+      return inOrder();
     };
   }
 
-  private void lookUp(Object[] into, int count) {
+  private int[] inOrder() {
+    vector.setEntries(numbers, objects);
+    return IN_ORDER;
+  }
+
+  private int[] shared(int count) {
+    int last = dictionarySize - 1;
+    int signs = 0;
     for (int i = 0; i < count; i++) {
-      into[i] =
-          entries != null
-              ? entries[indexes[i]]
-              : plain(dictionary.position(entryOffsets[indexes[i]]));
+      signs |= indexes[i] | (last - indexes[i]);
+    }
+    if (signs < 0) {
+      throw new IndexOutOfBoundsException("a value is not in its dictionary");
+    }
+    vector.setDictionary(entryNumbers, entries);
+    return indexes;
+  }
+
+  private int[] lookUp(int count) {
+    for (int i = 0; i < count; i++) {
+      dictionary.position(entryOffsets[indexes[i]]);
+      if (numbers != null) {
+        numbers[i] = isWide() ? dictionary.getLong() : dictionary.getInt();
+      } else {
+        objects[i] = nextObject(dictionary);
+      }
+    }
+    return inOrder();
+  }
+
+  private boolean isWide() {
+    return physical == Type.INT64 || physical == Type.DOUBLE;
+  }
+
+  /** Fills the numbers, or the objects if there are none. */
+  private void plain(ByteBuffer page, long[] intoNumbers, Object[] intoObjects, int count) {
+    if (intoNumbers == null) {
+      for (int i = 0; i < count; i++) {
+        intoObjects[i] = nextObject(page);
+      }
+    } else if (isWide()) {
+      page.asLongBuffer().get(intoNumbers, 0, count);
+      page.position(page.position() + count * Long.BYTES);
+    } else {
+      for (int i = 0; i < count; i++) {
+        intoNumbers[i] = page.getInt();
+      }
     }
   }
 
-  private void plain(ByteBuffer page, Object[] into, int count) {
-    for (int i = 0; i < count; i++) {
-      into[i] = plain(page);
-    }
-  }
-
-  private Object plain(ByteBuffer page) {
-    if (physical == Type.INT64 || physical == Type.DOUBLE) {
-      return type.ofNumber().apply(page.getLong());
-    } else if (physical == Type.INT32 || physical == Type.FLOAT) {
-      return type.ofNumber().apply(page.getInt());
-    }
+  private Object nextObject(ByteBuffer page) {
     byte[] bytes = new byte[Objects.checkIndex(nextLength(page), page.remaining() + 1)];
     page.get(bytes);
+    longestValue = Math.max(longestValue, bytes.length);
     return type.ofBytes().apply(bytes);
   }
 
@@ -168,14 +243,13 @@ final class Decoders {
     return reader;
   }
 
-  private Object next(ValuesReader reader) {
+  private long nextNumber(ValuesReader reader) {
     return switch (physical) {
-      case BOOLEAN -> reader.readBoolean();
-      case INT32 -> type.ofNumber().apply(reader.readInteger());
-      case INT64 -> type.ofNumber().apply(reader.readLong());
-      case FLOAT -> reader.readFloat();
-      case DOUBLE -> reader.readDouble();
-      default -> type.ofBytes().apply(reader.readBytes().getBytes());
+      case BOOLEAN -> reader.readBoolean() ? 1 : 0;
+      case INT32 -> reader.readInteger();
+      case FLOAT -> Float.floatToRawIntBits(reader.readFloat());
+      case DOUBLE -> Double.doubleToRawLongBits(reader.readDouble());
+      default -> reader.readLong();
     };
   }
 }

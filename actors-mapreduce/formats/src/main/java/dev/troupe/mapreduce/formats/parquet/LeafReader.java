@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce.formats.parquet;
 
 import dev.troupe.mapreduce.formats.StoredType;
+import dev.troupe.mapreduce.task.batch.ColumnVector;
+import dev.troupe.mapreduce.task.batch.RowBatch;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,9 +16,10 @@ import org.apache.parquet.format.PageType;
 
 /**
  * A cursor over one leaf's values and their levels. It holds one page, and one decoded batch of it.
+ * A column that is not nested is read by whole batches instead.
  */
 final class LeafReader implements Supplier<Object> {
-  static final int LARGEST_BATCH = 512;
+  static final int LARGEST_BATCH = RowBatch.MOST_ROWS;
 
   private final SchemaNode leaf;
   private final int heapShare;
@@ -25,7 +28,11 @@ final class LeafReader implements Supplier<Object> {
   private final PageBuffer dictionaryPage;
   private final int[] repetitions = new int[LARGEST_BATCH];
   private final int[] definitions = new int[LARGEST_BATCH];
-  private final Object[] batch = new Object[LARGEST_BATCH];
+  private final ColumnVector batch;
+
+  /** Of a batch with missing values. */
+  private final int[] codes = new int[LARGEST_BATCH];
+
   private int at;
   private int size;
 
@@ -46,6 +53,7 @@ final class LeafReader implements Supplier<Object> {
     this.leaf = leaf;
     this.heapShare = heapShare;
     decoders = new Decoders(leaf, type, heapShare);
+    batch = decoders.vector();
     dataPage = new PageBuffer(heapShare / 2);
     dictionaryPage = new PageBuffer(heapShare / 2);
   }
@@ -74,43 +82,63 @@ final class LeafReader implements Supplier<Object> {
   /** Takes the next value, which is null if it is missing at any level. */
   @Override
   public Object get() {
-    Object value = batch[index()];
+    Object value = batch.value(index());
     at++;
     return value;
   }
 
   private int index() {
     if (at == size) {
-      nextBatch();
+      decode(available());
+      at = 0;
     }
     return at;
   }
 
-  private void nextBatch() {
+  ColumnVector vector() {
+    return batch;
+  }
+
+  /** How many values the next batch can have; at least one. */
+  int available() {
     try {
       while (leftInPage == 0) {
         nextPage();
       }
-      at = 0;
-      size = Math.min(batchSize, leftInPage);
-      decode();
-      leftInPage -= size;
-      leftInChunk -= size;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    // A dictionary's entry is stored once, but each row's record may make a copy of it.
+    int fitting = Math.max(1, heapShare / (1 + decoders.longestValue()));
+    return Math.min(Math.min(batchSize, fitting), leftInPage);
   }
 
-  private void decode() throws IOException {
+  /** Takes so many of the {@link #available} values into the vector. */
+  void decode(int count) {
+    size = count;
+    at = count;
     int present = decodeLevels();
-    if (present > 0) {
+    int[] ofPresent = present == 0 ? codes : values().read(present);
+    if (present == count) {
+      batch.setCodes(ofPresent);
+    } else {
+      for (int i = 0, next = 0; i < count; i++) {
+        codes[i] = definitions[i] == leaf.definition() ? ofPresent[next++] : ColumnVector.MISSING;
+      }
+      batch.setCodes(codes);
+    }
+    leftInPage -= count;
+    leftInChunk -= count;
+  }
+
+  private Decoders.Values values() {
+    try {
       if (values == null) {
         values = decoders.values(page, encoding, leftInPage);
       }
-      values.read(batch, present);
-    }
-    for (int i = size - 1; i >= present; i--) {
-      batch[i] = definitions[i] == leaf.definition() ? batch[--present] : null;
+      return values;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -65,7 +65,7 @@ final class LeafType {
       case INT32 -> StoredType.INT;
       case INT64 -> StoredType.LONG;
       case FLOAT -> StoredType.fromNumber(Kind.FLOAT, bits -> Float.intBitsToFloat((int) bits));
-      case DOUBLE -> StoredType.fromNumber(Kind.DOUBLE, Double::longBitsToDouble);
+      case DOUBLE -> StoredType.DOUBLE;
       case INT96 -> StoredType.fromBytes(Kind.INSTANT, LeafType::int96);
       case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY -> StoredType.BYTES;
     };

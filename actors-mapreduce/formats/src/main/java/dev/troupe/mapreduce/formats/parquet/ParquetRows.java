@@ -5,6 +5,8 @@ import dev.troupe.mapreduce.formats.RefusedColumn;
 import dev.troupe.mapreduce.formats.metadata.Meaning;
 import dev.troupe.mapreduce.formats.metadata.RangeIndex;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.batch.ColumnVector;
+import dev.troupe.mapreduce.task.batch.RowBatch;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
@@ -22,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The rows of a split's row groups. A row's key is its number in the file, from 0. */
-final class ParquetRows implements Rows {
+final class ParquetRows implements Rows, RowBatch {
   /** For the pages of all columns, and as much again for their decoded dictionaries. */
   private static final int HEAP = 24 << 20;
 
@@ -32,13 +34,19 @@ final class ParquetRows implements Rows {
   private final Collection<LeafReader> leaves;
   private final PageBuffer packedPages = new PageBuffer(HEAP / 4);
   private final List<Column> columns;
-  private final int[] wanted;
+
+  /** The wanted columns that are read by batches, and those that are assembled for each row. */
+  private final int[] flat;
+
+  private final int[] assembled;
   private final Supplier<?>[] sources;
   private final Object[] values;
   private final double bytesPerRow;
   private long nextRow;
   private long groupEnd;
   private long count;
+  private int indexInBatch = -1;
+  private int batchSize;
 
   ParquetRows(RandomInput file, Split split, Predicate<String> names, InputFilter filter)
       throws IOException {
@@ -64,8 +72,10 @@ final class ParquetRows implements Rows {
     leaves = assembly.readers();
     columns = fields.stream().map(ColumnValues::column).toList();
     sources = fields.stream().map(ColumnValues::values).toArray(Supplier<?>[]::new);
-    wanted =
+    int[] wanted =
         IntStream.range(0, columns.size()).filter(i -> names.test(columns.get(i).name())).toArray();
+    flat = IntStream.of(wanted).filter(i -> sources[i] instanceof LeafReader).toArray();
+    assembled = IntStream.of(wanted).filter(i -> !(sources[i] instanceof LeafReader)).toArray();
     values = new Object[columns.size()];
     groups = footer.groups().iterator();
     long rows = footer.groups().stream().mapToLong(Footer.Group::rows).sum();
@@ -94,19 +104,54 @@ final class ParquetRows implements Rows {
 
   @Override
   public boolean next() {
-    if (nextRow == groupEnd && !nextGroup()) {
+    if (indexInBatch + 1 == batchSize && !nextBatch()) {
       return false;
     }
-    for (int column : wanted) {
-      try {
-        values[column] = sources[column].get();
-      } catch (BadValue e) {
-        throw new UncheckedIOException(RefusedColumn.failure(columns.get(column).name(), e));
-      }
+    if (assembled.length > 0) {
+      assemble();
     }
+    indexInBatch++;
     nextRow++;
     count++;
     return true;
+  }
+
+  private void assemble() {
+    for (int column : assembled) {
+      try {
+        values[column] = sources[column].get();
+      } catch (BadValue e) {
+        throw refusal(column, e);
+      }
+    }
+  }
+
+  /** A batch ends where the first of its columns' pages does. */
+  private boolean nextBatch() {
+    if (nextRow == groupEnd && !nextGroup()) {
+      return false;
+    }
+    int size = (int) Math.min(LeafReader.LARGEST_BATCH, groupEnd - nextRow);
+    int current = 0;
+    try {
+      for (int column : flat) {
+        current = column;
+        size = Math.min(size, ((LeafReader) sources[column]).available());
+      }
+      for (int column : flat) {
+        current = column;
+        ((LeafReader) sources[column]).decode(size);
+      }
+    } catch (BadValue e) {
+      throw refusal(current, e);
+    }
+    indexInBatch = -1;
+    batchSize = size;
+    return true;
+  }
+
+  private UncheckedIOException refusal(int column, BadValue cause) {
+    return new UncheckedIOException(RefusedColumn.failure(columns.get(column).name(), cause));
   }
 
   private boolean nextGroup() {
@@ -135,7 +180,42 @@ final class ParquetRows implements Rows {
 
   @Override
   public Object[] value() {
+    for (int column : flat) {
+      try {
+        // Before the first row there are only the columns.
+        values[column] = count == 0 ? null : vector(column).value(indexInBatch);
+      } catch (BadValue e) {
+        throw refusal(column, e);
+      }
+    }
     return values;
+  }
+
+  @Override
+  public RowBatch batch() {
+    return assembled.length == 0 ? this : null;
+  }
+
+  @Override
+  public ColumnVector vector(int column) {
+    return ((LeafReader) sources[column]).vector();
+  }
+
+  @Override
+  public int size() {
+    return batchSize;
+  }
+
+  @Override
+  public int index() {
+    return indexInBatch;
+  }
+
+  @Override
+  public void moveTo(int index) {
+    nextRow += index - indexInBatch;
+    count += index - indexInBatch;
+    indexInBatch = index;
   }
 
   @Override

@@ -10,14 +10,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.parquet.bytes.BytesUtils;
-import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.ColumnWriteStore;
-import org.apache.parquet.column.ColumnWriter;
-import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.ColumnOrder;
@@ -27,7 +22,6 @@ import org.apache.parquet.format.KeyValue;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.TypeDefinedOrder;
 import org.apache.parquet.format.Util;
-import org.apache.parquet.schema.MessageType;
 
 /**
  * Writes a file of Parquet. All sizes follow from the schema and the rows, so the bytes never
@@ -38,6 +32,9 @@ final class ParquetWriter implements RowWriter {
   private static final int GROUP_ROWS = 1 << 20;
   private static final int ROWS_BETWEEN_CHECKS = 16;
 
+  private static final int PAGE_ROWS = 20_000;
+  private static final int MOST_ROWS_BETWEEN_PAGE_CHECKS = 100;
+
   /** For the open pages of all columns. A dictionary takes ten times its size in the heap. */
   private static final int ALL_PAGES = 2 << 20;
 
@@ -47,11 +44,12 @@ final class ParquetWriter implements RowWriter {
   private final OutputStream out;
   private final FileMetaData footer;
   private final SchemaNode schema;
-  private final Map<ColumnDescriptor, ChunkWriter> chunks = new LinkedHashMap<>();
+  private final LeafWriter[] leaves;
+  private final int pageBytes;
   private final Shredder[] shredders;
-  private ColumnWriteStore store;
   private long position = Footer.MARK.length();
   private int rows;
+  private int nextPageCheck;
 
   /** Stays true after a row that has failed. */
   private boolean withinRow;
@@ -79,6 +77,8 @@ final class ParquetWriter implements RowWriter {
     schema = SchemaNode.root(footer.schema);
     footer.setColumn_orders(
         schema.leaves().map(leaf -> ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())).toList());
+    leaves = new LeafWriter[footer.column_orders.size()];
+    pageBytes = Math.max(1 << 10, Math.min(128 << 10, ALL_PAGES / Math.max(1, leaves.length)));
     shredders = new Shredder[columns.size()];
     out.write(Footer.MARK.getBytes(UTF_8));
   }
@@ -92,51 +92,65 @@ final class ParquetWriter implements RowWriter {
     for (int i = 0; i < shredders.length; i++) {
       shredders[i].writeField(row[i], 0);
     }
-    store.endRecord();
+    if (++rows >= nextPageCheck) {
+      endFullPages();
+    }
     withinRow = false;
-    if (++rows % ROWS_BETWEEN_CHECKS == 0 && isFull()) {
+    if (rows % ROWS_BETWEEN_CHECKS == 0 && isFull()) {
       endGroup();
     }
   }
 
+  /**
+   * Ends the pages that are nine tenths full, and looks again halfway to where the next one would
+   * be full. Released jobs cut their pages by this rule, so it decides their bytes.
+   */
+  private void endFullPages() throws IOException {
+    long wait = MOST_ROWS_BETWEEN_PAGE_CHECKS;
+    for (LeafWriter leaf : leaves) {
+      long bytes = leaf.pageBytes();
+      int inPage = rows - leaf.firstRow();
+      long room = pageBytes - bytes;
+      if (room <= pageBytes / 10 || inPage >= PAGE_ROWS) {
+        leaf.endPage(rows);
+        room = pageBytes;
+      } else {
+        wait = Math.min(wait, PAGE_ROWS - inPage);
+      }
+      long rowsToFill = bytes == 0 ? MOST_ROWS_BETWEEN_PAGE_CHECKS : inPage * room / bytes;
+      wait = Math.min(wait, Math.max(1, rowsToFill / 2));
+    }
+    nextPageCheck = rows + (int) wait;
+  }
+
   private boolean isFull() {
     long bytes = 0;
-    for (ChunkWriter chunk : chunks.values()) {
-      bytes += chunk.getMemSize();
+    for (LeafWriter leaf : leaves) {
+      bytes += leaf.packedBytes();
     }
     return rows >= GROUP_ROWS || bytes >= GROUP_BYTES;
   }
 
   private void beginGroup() {
-    MessageType message = LibrarySchema.message(schema);
-    List<ColumnDescriptor> leaves = message.getColumns();
-    schema
-        .leaves()
-        .forEach(
-            leaf ->
-                chunks.put(
-                    leaves.get(leaf.index()),
-                    new ChunkWriter(leaves.get(leaf.index()), leaf.element().type, codec)));
-    int page = Math.max(1 << 10, Math.min(128 << 10, ALL_PAGES / leaves.size()));
-    store =
-        ParquetProperties.builder()
-            .withPageSize(page)
-            .withDictionaryPageSize(page)
-            .withMinRowCountForPageSizeCheck(1)
-            .withMaxRowCountForPageSizeCheck(100)
-            .withSizeStatisticsEnabled(false)
-            .build()
-            .newColumnWriteStore(message, chunks::get);
-    List<ColumnWriter> writers = leaves.stream().map(store::getColumnWriter).toList();
+    schema.children().forEach(column -> beginLeaves(column, List.of()));
     Arrays.setAll(
-        shredders, i -> new Shredder(columns.get(i), schema.children().get(i), writers, nanos));
+        shredders, i -> new Shredder(columns.get(i), schema.children().get(i), leaves, nanos));
+    nextPageCheck = 1;
+  }
+
+  private void beginLeaves(SchemaNode node, List<String> above) {
+    List<String> path = Stream.concat(above.stream(), Stream.of(node.name())).toList();
+    if (node.isLeaf()) {
+      leaves[node.index()] =
+          new LeafWriter(node, new ChunkWriter(path, node.element().type, codec), pageBytes);
+    }
+    node.children().forEach(child -> beginLeaves(child, path));
   }
 
   private void endGroup() throws IOException {
-    store.close();
     RowGroup group = new RowGroup(new ArrayList<>(), 0, rows);
-    for (ChunkWriter writer : chunks.values()) {
-      ColumnMetaData chunk = writer.writeTo(out, position);
+    for (LeafWriter leaf : leaves) {
+      ColumnMetaData chunk = leaf.writeTo(out, position, rows);
       group.columns.add(new ColumnChunk(0).setMeta_data(chunk));
       group.total_byte_size += chunk.total_uncompressed_size;
       position += chunk.total_compressed_size;

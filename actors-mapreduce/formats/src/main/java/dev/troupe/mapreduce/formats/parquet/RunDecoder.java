@@ -6,6 +6,9 @@ import java.util.Arrays;
 
 /** Decodes levels and dictionary indexes in batches: runs of one value, and runs of packed bits. */
 final class RunDecoder implements Decoders.Numbers {
+  /** A long that is read from any bit on holds four numbers of so many bits. */
+  private static final int FOUR_IN_A_WORD = 14;
+
   private final ByteBuffer in;
   private final int width;
   private final long mask;
@@ -68,7 +71,17 @@ final class RunDecoder implements Decoders.Numbers {
   private void unpack(int[] into, int from, int to) {
     int lastWhole = in.limit() - Long.BYTES;
     long at = bit;
-    for (int i = from; i < to; i++, at += width) {
+    int i = from;
+    if (width <= FOUR_IN_A_WORD) {
+      for (; i + 4 <= to && (at >>> 3) <= lastWhole; i += 4, at += 4L * width) {
+        long word = in.getLong((int) (at >>> 3)) >>> (at & 7);
+        into[i] = (int) (word & mask);
+        into[i + 1] = (int) ((word >>> width) & mask);
+        into[i + 2] = (int) ((word >>> (2 * width)) & mask);
+        into[i + 3] = (int) ((word >>> (3 * width)) & mask);
+      }
+    }
+    for (; i < to; i++, at += width) {
       int index = (int) (at >>> 3);
       into[i] =
           (int) (((index <= lastWhole ? in.getLong(index) : lastWord(index)) >>> (at & 7)) & mask);

@@ -17,10 +17,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import org.apache.parquet.column.ColumnWriter;
 import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.Type;
-import org.apache.parquet.io.api.Binary;
 
 /** Takes a column's plain values apart into its leaves' values and levels. It rounds nothing. */
 final class Shredder {
@@ -30,13 +28,16 @@ final class Shredder {
   private final List<Shredder> children = new ArrayList<>();
 
   /** Null unless it is a leaf. */
-  private final ColumnWriter out;
+  private final LeafWriter out;
 
-  Shredder(Column column, SchemaNode node, List<ColumnWriter> leaves, boolean nanos) {
+  private final Type physical;
+
+  Shredder(Column column, SchemaNode node, LeafWriter[] leaves, boolean nanos) {
     this.column = column;
     this.node = node;
     this.nanos = nanos;
-    out = node.isLeaf() ? leaves.get(node.index()) : null;
+    out = node.isLeaf() ? leaves[node.index()] : null;
+    physical = node.element().type;
     for (SchemaNode child :
         (node.isList() || node.isMap() ? node.children().get(0) : node).children()) {
       children.add(new Shredder(column.child(children.size()), child, leaves, nanos));
@@ -45,7 +46,11 @@ final class Shredder {
 
   void writeField(Object value, int repetition) {
     try {
-      write(value, repetition);
+      if (out != null && value != null) { // keeps the recursion out of a flat row's compiled code
+        writeScalar(value, repetition);
+      } else {
+        write(value, repetition);
+      }
     } catch (BadValue e) {
       throw e.in(column.name());
     } catch (ArithmeticException e) {
@@ -60,7 +65,7 @@ final class Shredder {
       }
       writeAbsent(repetition, node.definition() - 1);
     } else if (out != null) {
-      writeScalar(value, repetition, node.definition());
+      writeScalar(value, repetition);
     } else if (value instanceof List<?> elements) {
       children.get(0).writeAll(elements, repetition, node);
     } else if (column.kind() == Column.Kind.MAP) {
@@ -85,24 +90,24 @@ final class Shredder {
 
   private void writeAbsent(int repetition, int definition) {
     if (out != null) {
-      out.writeNull(repetition, definition);
+      out.writeLevels(repetition, definition);
+      out.writeMissing();
     } else {
       children.forEach(child -> child.writeAbsent(repetition, definition));
     }
   }
 
-  private void writeScalar(Object value, int repetition, int definition) {
-    switch (node.element().type) {
-      case BOOLEAN -> out.write((boolean) value, repetition, definition);
+  private void writeScalar(Object value, int repetition) {
+    out.writeLevels(repetition, node.definition());
+    switch (physical) {
+      case BOOLEAN -> out.writeBoolean((boolean) value);
       case INT32 ->
-          out.write(
-              value instanceof LocalDate date ? Math.toIntExact(date.toEpochDay()) : (int) value,
-              repetition,
-              definition);
-      case INT64 -> out.write(number(value), repetition, definition);
-      case FLOAT -> out.write((float) value, repetition, definition);
-      case DOUBLE -> out.write((double) value, repetition, definition);
-      default -> out.write(Binary.fromConstantByteArray(bytes(value)), repetition, definition);
+          out.writeInt(
+              value instanceof LocalDate date ? Math.toIntExact(date.toEpochDay()) : (int) value);
+      case INT64 -> out.writeLong(number(value));
+      case FLOAT -> out.writeInt(Float.floatToRawIntBits((float) value));
+      case DOUBLE -> out.writeLong(Double.doubleToRawLongBits((double) value));
+      default -> out.writeBytes(bytes(value));
     }
   }
 
@@ -131,15 +136,8 @@ final class Shredder {
 
   private byte[] bytes(Object value) {
     if (value instanceof String text) {
-      byte[] bytes = text.getBytes(UTF_8);
-      for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
-        if (Character.isSurrogate(text.charAt(i))
-            && Character.isBmpCodePoint(text.codePointAt(i))) {
-          throw BadValue.of(text, "has half a character");
-        }
-      }
-      return bytes;
-    } else if (column.kind() != Column.Kind.BYTES && node.element().type == Type.BYTE_ARRAY) {
+      return utf8(text);
+    } else if (column.kind() != Column.Kind.BYTES && physical == Type.BYTE_ARRAY) {
       return PlainText.of(value).getBytes(UTF_8);
     } else if (value instanceof BigDecimal decimal) {
       byte[] shortest = unscaled(decimal).unscaledValue().toByteArray();
@@ -148,7 +146,17 @@ final class Shredder {
       System.arraycopy(shortest, 0, fixed, fixed.length - shortest.length, shortest.length);
       return fixed;
     }
-    return ((byte[]) value).clone(); // the job may use its array again
+    return (byte[]) value;
+  }
+
+  private static byte[] utf8(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))
+          && Character.isBmpCodePoint(text.codePointAt(i++))) {
+        throw BadValue.of(text, "has half a character");
+      }
+    }
+    return text.getBytes(UTF_8);
   }
 
   private BigDecimal unscaled(BigDecimal value) {

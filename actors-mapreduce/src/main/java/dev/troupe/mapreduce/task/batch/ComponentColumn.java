@@ -1,0 +1,103 @@
+package dev.troupe.mapreduce.task.batch;
+
+import dev.troupe.mapreduce.task.generated.RecordCode;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.Conversion;
+import java.util.Arrays;
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The values of one component for a batch's records, as {@link RecordCode#makeAll} takes them. */
+@InternalApi
+public final class ComponentColumn {
+  private final Column field;
+  private final ColumnVector vector;
+  private final Conversion conversion;
+  private final boolean needsNoConversion;
+  private final Object[] objects = new Object[RowBatch.MOST_ROWS];
+
+  /** Null unless the component takes a bare number. */
+  private final long[] numbers;
+
+  /** Takes the values from a vector, whose column is {@code stored}. */
+  public ComponentColumn(
+      Class<?> type, Column field, ColumnVector vector, Column stored, Conversion conversion) {
+    this.field = field;
+    this.vector = vector;
+    this.conversion = conversion;
+    needsNoConversion = field.declared() == null && field.kind() == stored.kind();
+    numbers = RecordCode.takesNumbers(type) ? new long[RowBatch.MOST_ROWS] : null;
+  }
+
+  /** Has one value for all rows. */
+  public ComponentColumn(Class<?> type, Column field, Object constant) {
+    this(type, field, null, field, null);
+    Arrays.fill(objects, constant);
+    unbox(objects.length);
+  }
+
+  Column field() {
+    return field;
+  }
+
+  /** The vector, if its values are the component's as they are; else null. */
+  ColumnVector unconverted() {
+    return needsNoConversion ? vector : null;
+  }
+
+  Object array() {
+    return numbers != null ? numbers : objects;
+  }
+
+  /** Fills the array from these rows. If a value does not fit, it returns false or throws. */
+  boolean fill(int[] rows, int count) {
+    if (vector == null) {
+      return true;
+    } else if (numbers != null && vector.isBare(field.kind())) {
+      return vector.copyNumbers(rows, count, numbers);
+    }
+    boolean present = vector.copyValues(rows, count, objects);
+    if (!needsNoConversion) {
+      convert(count);
+    } else if (!(present || field.optional()) || hasBytesForText(count)) {
+      return false;
+    } else if (field.optional()) {
+      wrap(count);
+    }
+    unbox(count);
+    return true;
+  }
+
+  /** A string that is no UTF-8 comes as bytes. */
+  private boolean hasBytesForText(int count) {
+    if (field.kind() == Column.Kind.STRING) {
+      for (int i = 0; i < count; i++) {
+        if (objects[i] instanceof byte[]) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private void convert(int count) {
+    for (int i = 0; i < count; i++) {
+      objects[i] = conversion.field(objects[i], field);
+    }
+  }
+
+  private void wrap(int count) {
+    for (int i = 0; i < count; i++) {
+      objects[i] = Optional.ofNullable(objects[i]);
+    }
+  }
+
+  private void unbox(int count) {
+    for (int i = 0; numbers != null && i < count; i++) {
+      numbers[i] =
+          objects[i] instanceof Double wide
+              ? Double.doubleToRawLongBits(wide)
+              : ((Number) objects[i]).longValue();
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package dev.troupe.mapreduce.task.batch;
+
+import dev.troupe.mapreduce.task.filter.RowFilter;
+import dev.troupe.mapreduce.task.generated.RecordCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Chooses the rows of a batch that a declared filter leaves, and makes all their records at once.
+ * The choice follows from the file alone, so all attempts of a task number their records alike.
+ */
+@InternalApi
+public final class RecordBatch {
+  private static final int[] ALL = IntStream.range(0, RowBatch.MOST_ROWS).toArray();
+
+  private final RowBatch batch;
+  private final RecordCode.Lazy generated;
+  private final List<ComponentColumn> components;
+  private final Object[] arrays;
+  private final List<DictionaryFilter> filters = new ArrayList<>();
+  private final int[] chosen = new int[RowBatch.MOST_ROWS];
+  private final Object[] records = new Object[RowBatch.MOST_ROWS];
+  private int size;
+  private int taken;
+  private boolean isMade;
+  private long dropped;
+
+  public RecordBatch(
+      RowBatch batch, Class<?> record, List<ComponentColumn> components, RowFilter filter) {
+    this.batch = batch;
+    this.components = components;
+    generated = RecordCode.of(record);
+    arrays = components.stream().map(ComponentColumn::array).toArray();
+    for (RowFilter.Term term : filter.terms()) {
+      for (ComponentColumn component : components) {
+        if (component.field().name().equals(term.column()) && component.unconverted() != null) {
+          filters.add(new DictionaryFilter(term, component.field(), component.unconverted()));
+        }
+      }
+    }
+  }
+
+  /** Takes the batch's rows from this index on. */
+  public void begin(int first) {
+    int all = batch.size() - first;
+    System.arraycopy(ALL, first, chosen, 0, all);
+    size = all;
+    for (DictionaryFilter filter : filters) {
+      size = filter.retain(chosen, size);
+    }
+    dropped += all - size;
+    taken = 0;
+    isMade = makeRecords();
+  }
+
+  private boolean makeRecords() {
+    RecordCode code = generated.use(size);
+    if (code == null) {
+      return false;
+    }
+    try {
+      for (ComponentColumn component : components) {
+        if (!component.fill(chosen, size)) {
+          return false;
+        }
+      }
+      code.makeAll(arrays, size, records);
+      return true;
+    } catch (Throwable e) {
+      RecordCode.rethrowIfFatal(e);
+      return false;
+    }
+  }
+
+  public boolean hasNext() {
+    return taken < size;
+  }
+
+  /** If not, the caller makes each record by the general path, which explains what does not fit. */
+  public boolean isMade() {
+    return isMade;
+  }
+
+  /** Moves the file to the next chosen row, and returns its record if the batch {@link #isMade}. */
+  public Object next() {
+    batch.moveTo(chosen[taken]);
+    return records[taken++];
+  }
+
+  /** Moves the file to the batch's last row. */
+  public void end() {
+    batch.moveTo(batch.size() - 1);
+  }
+
+  /** How many rows of all batches the filter has dropped. */
+  public long dropped() {
+    return dropped;
+  }
+}

@@ -1,0 +1,20 @@
+package dev.troupe.mapreduce.task.batch;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** The rows that were decoded together with a file's current row. One object serves all batches. */
+@InternalApi
+public interface RowBatch {
+  int MOST_ROWS = 512;
+
+  /** The same for all batches. */
+  ColumnVector vector(int column);
+
+  int size();
+
+  /** Of the current row. */
+  int index();
+
+  /** Makes this row of the batch the file's current one. */
+  void moveTo(int index);
+}
