@@ -255,6 +255,7 @@ class RecordBatchesTest {
   @Test
   void aClassInHeavyUseIsMadeByGeneratedCode() throws IOException {
     List<String> makers = new ArrayList<>();
+    @SuppressWarnings("UnusedMethod") // The reader calls the constructor.
     record Traced(long id, Optional<String> name) {
       Traced {
         name =
