@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo in small: real processes, a killed leader, exact counts; and broken off. */
+@Tag("slow")
 class DemoTest {
 
   private static final Duration POLL = Duration.ofMillis(20);
@@ -117,7 +118,6 @@ class DemoTest {
   }
 
   @Test
-  @Tag("slow")
   void aGuestCountsOnThoughItsPrimaryIsKilledTwice() throws Exception {
     String options = TestCluster.javaOptions() + " -Dtroupe.vm.failure-timeout=5s";
     Outcome outcome = Cli.startIn(temporary, "demo", "vm", "--java-options=" + options).await();
@@ -128,7 +128,6 @@ class DemoTest {
   }
 
   @Test
-  @Tag("slow")
   void brokenOffWhileNodesStart() throws Exception {
     Running demo = start(12_000);
     awaitLine(demo, "Starting 3 nodes in ");

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LaneOfMemberTest {
@@ -59,6 +60,7 @@ class LaneOfMemberTest {
   }
 
   @Test
+  @Tag("slow")
   void theLaneSpeaksTlsWithTheFilesOfTheRemoting() {
     String remote =
         """

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ class VolumeTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("slow")
   void aFileLargerThanTheCacheIsSeenByAnotherWorkstationAndOutlivesARestart() {
     byte[] bytes = new byte[12_345_678];
     new Random(1).nextBytes(bytes);

@@ -25,10 +25,12 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real client and a real file, with a master and a chunkserver that are played here. */
+@Tag("slow")
 class LocalReadsTest {
 
   private static final ActorTestKit KIT = ActorTestKit.create(ConfigFactory.defaultReference());

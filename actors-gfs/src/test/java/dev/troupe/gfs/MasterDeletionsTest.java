@@ -19,9 +19,11 @@ import dev.troupe.gfs.master.chunks.Servers;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deletion by a hidden name (§4.4), on the real master. */
+@Tag("slow")
 class MasterDeletionsTest {
   private static final String KEPT =
       "troupe.gfs.master { keep-deleted = 100s, garbage-delay = 20s }\n";

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the master still knows after it was killed (§2.6.3, §5.1.3). */
@@ -115,6 +116,7 @@ class MasterRecoveryTest {
   }
 
   @Test
+  @Tag("slow")
   void aMasterWithAnEmptyOperationLogNeitherTakesNorDeletesReplicasOfAnother() {
     Map<Long, ReplicaReport> old;
     try (MasterWorld world = new MasterWorld(6, 1)) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Pekko's compatibility kit with all that is optional: on one node, and on three whose leaders die.
  */
+@Tag("slow")
 class PekkoTckTest {
   private static final int JOURNAL_TESTS = 17;
   private static final int SNAPSHOT_TESTS = 13;
@@ -44,7 +45,6 @@ class PekkoTckTest {
   }
 
   @TestFactory
-  @Tag("slow")
   Stream<DynamicTest> onThreeWhileLeadersAreKilled() {
     return killingAtEvery(7);
   }

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two groups on two nodes, whose logs may take 2 MiB of each. */
+@Tag("slow")
 class IdleGroupTest {
   private static final List<String> NODES = List.of("n1", "n2");
   private static final Duration LIMIT = Duration.ofSeconds(40);

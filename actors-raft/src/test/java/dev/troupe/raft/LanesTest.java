@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lanes between actor systems in one JVM, over real sockets. */
+@Tag("slow")
 class LanesTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -164,7 +165,6 @@ class LanesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
-  @Tag("slow")
   void garbageEndsItsOwnConnectionAlone(int seed) throws Exception {
     Node a = start();
     Node b = start();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** State machines on the members' thread, among real nodes. */
+@Tag("slow")
 class QuickMachineTest {
 
   private static final List<String> THREE = List.of("n1", "n2", "n3");
@@ -49,7 +50,6 @@ class QuickMachineTest {
 
   /** What takes long, to read a snapshot, is on another thread; all else waits for it there. */
   @Test
-  @Tag("slow")
   void runsOnTheMembersThreadAndIsRestoredElsewhere() throws Exception {
     prepare();
     start("n1");

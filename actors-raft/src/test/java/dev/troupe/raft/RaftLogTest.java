@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -60,6 +61,7 @@ class RaftLogTest {
   }
 
   @ParameterizedTest(name = "seed {0}")
+  @Tag("slow")
   @MethodSource("seeds")
   void anySequenceOfChangesLeavesWhatAListWouldHold(long seed) {
     SplittableRandom random = new SplittableRandom(seed);

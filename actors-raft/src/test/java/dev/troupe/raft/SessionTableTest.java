@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -341,6 +342,7 @@ class SessionTableTest {
 
   /** Beyond its place in the maps, what a session costs that has its last reply still kept. */
   @Test
+  @Tag("slow")
   void idleSessionsHoldLittleMemory() {
     int count = 100_000;
     table = table(count, 1 << 30);

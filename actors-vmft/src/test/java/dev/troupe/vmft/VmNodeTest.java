@@ -36,6 +36,7 @@ class VmNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void aConnectionOutlivesTwoPrimaries() throws IOException {
     start(3, "");
     join(guests("n1").run(SPEC, WasmLoader.counter()));
@@ -63,6 +64,7 @@ class VmNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void aGuestKeepsItsMemoryOverAStopAndARestartOfItsNode() throws IOException {
     start(1, "troupe.vm.checkpoint-every = off");
     join(guests("n1").run(SPEC, WasmLoader.counter()));

@@ -32,6 +32,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,7 @@ class ApacheClientTest {
   }
 
   @Test
+  @Tag("slow")
   void withLinearizableReadsAnotherMemberShowsAWriteWithoutSync(@TempDir Path folder)
       throws Exception {
     try (TestEnsemble strict = new TestEnsemble(folder, 3, "reads = linearizable")) {
@@ -254,6 +256,7 @@ class ApacheClientTest {
   }
 
   @Test
+  @Tag("slow")
   void aHundredThousandChildrenAreListedAndMoreForAClientThatTakesThem() throws Exception {
     create("/wide");
     for (int batch = 0; batch < 20; batch++) {

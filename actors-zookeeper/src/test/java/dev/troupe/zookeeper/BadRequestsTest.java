@@ -52,6 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One connection pays for its mistakes, and no other notices. */
+@Tag("slow")
 @Timeout(120)
 class BadRequestsTest {
   private static final byte[] DATA = {1, 2, 3};
@@ -275,7 +276,6 @@ class BadRequestsTest {
   }
 
   @Test
-  @Tag("slow")
   void silenceAndHalfRequestsEndTheirConnections() throws Exception {
     List<RawClient> stalled = new ArrayList<>(List.of(new RawClient(port)));
     for (int i = 0; i < 30; i++) { // together they announce more than the port has room for

@@ -28,11 +28,13 @@ import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.SyncRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The highest limit of requests, with the default sizes of Raft's entries and frames. */
+@Tag("slow")
 @Timeout(180)
 class LongValuesTest {
   private static final int MARSHALLING_ERROR = -5;

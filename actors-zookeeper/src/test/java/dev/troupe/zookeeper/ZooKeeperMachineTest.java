@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -208,6 +209,7 @@ class ZooKeeperMachineTest {
 
   /** Read anew for each operation, the limits or the list would hold up the group for minutes. */
   @Test
+  @Tag("slow")
   @Timeout(60)
   void aLongMultiIsQuickUnderLongLimitsAndALongAcl() {
     limits = new Limits(8 << 20, 1_000, 0);

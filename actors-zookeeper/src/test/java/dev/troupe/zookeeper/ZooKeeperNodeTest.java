@@ -15,6 +15,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +24,7 @@ class ZooKeeperNodeTest {
   private static final List<String> VOTERS = List.of("n1", "n2", "n3");
 
   @Test
+  @Tag("slow")
   void sessionsOutliveTheLeaderAndEndWithTheirNodesOrderlyStop() throws Exception {
     try (var cluster = TroupeCluster.ofVoters(3).workers(1).with(ZooKeeperNode::get).start()) {
       assertThat(cluster.on("n1", ZooKeeperNode::get).member().isUnused()).isTrue();

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Runs four systems between members, and looks at each message that arrives on a data lane. */
+@Tag("slow")
 @Timeout(300)
 @Isolated("all lanes of the JVM share one logger")
 class ProtocolsOnPekkoTest {
@@ -71,7 +72,6 @@ class ProtocolsOnPekkoTest {
   }
 
   @Test
-  @Tag("slow")
   void theSettingPutsEachProtocolOnTheLane() throws IOException {
     runAllSystems("lane");
 

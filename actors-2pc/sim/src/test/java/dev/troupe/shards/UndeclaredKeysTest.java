@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scripts that use other keys with the hash tags of KEYS. FIRST is in kv, and LAST in kv2. */
+@Tag("slow")
 class UndeclaredKeysTest extends StoreScene {
   private static final String COUNT_ALL =
       "local sum = 0 for _, key in ipairs(KEYS) do sum = sum + redis.call('incr', key .. ':n') end return sum";

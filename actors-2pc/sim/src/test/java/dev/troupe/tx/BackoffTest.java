@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.tx.TxMessage.Commit;
 import dev.troupe.tx.TxMessage.Inquire;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BackoffTest extends TxScene {
   private static final int TICK_MILLIS = 60;
   private static final int IN_DOUBT = 10;

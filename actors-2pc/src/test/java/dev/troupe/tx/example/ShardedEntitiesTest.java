@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Accounts in real Cluster Sharding, with a serializer of the application's own. */
+@Tag("slow")
 @Timeout(240)
 public class ShardedEntitiesTest {
   private static final int MOST_ACTIVE = 100;
@@ -123,7 +124,6 @@ public class ShardedEntitiesTest {
   }
 
   @Test
-  @Tag("slow")
   void everyTransferIsWholeThroughACrashAndALeaveOfTheCoordinatorsNode() {
     List<String> ids = IntStream.range(0, 12).mapToObj(i -> "ring-" + i).toList();
     for (boolean crash : List.of(true, false)) {
@@ -145,7 +145,6 @@ public class ShardedEntitiesTest {
   }
 
   @Test
-  @Tag("slow")
   void theRunningEntitiesDoNotGrowWithTheIds() {
     int ids = Integer.getInteger("entities", 10 * MOST_ACTIVE);
     for (int first = 0; first < ids; first += 20) {

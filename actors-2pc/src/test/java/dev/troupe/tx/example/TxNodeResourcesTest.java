@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,6 +48,7 @@ class TxNodeResourcesTest {
           .with(TxNode::get);
 
   @Test
+  @Tag("slow")
   void aCommitFindsItsResourceAfterAllHaveRestartedAndAnOperatorSeesItWait() {
     TxNode first = CLUSTER.on("n1", TxNode::get);
     CLUSTER.on("w1", TxNode::get).resource("hall", new Hall(List.of(), new CompletableFuture<>()));
@@ -106,6 +108,7 @@ class TxNodeResourcesTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatStopsEndsWhatIsUnderWayAndTakesNoMore() {
     Transactions transactions = CLUSTER.on("w1", TxNode::get).transactions();
     CompletionStage<String> slow =

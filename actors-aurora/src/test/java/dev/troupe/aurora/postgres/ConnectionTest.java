@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The order of messages, which drivers hide; and what damaged ones cost. */
@@ -182,6 +183,7 @@ class ConnectionTest {
   }
 
   @Test
+  @Tag("slow")
   void damagedFramesGetWholeAnswersAndLeaveNothingBehind() {
     byte[] whole = allKinds().bytes();
     int fatal = 0;

@@ -16,9 +16,11 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sessions of n2, while n1 writes at first. */
+@Tag("slow")
 class ForwardingTest {
   private final MemoryAurora aurora =
       MemoryAurora.start(3, "troupe.aurora.sql.replica-reads-after = 300 ms");

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions of many mini-transactions, and sorts beyond an engine's memory. */
+@Tag("slow")
 class LargeTransactionsTest {
   private static final String SUMS = "SELECT count(*), sum(n), sum(length(text)) FROM t";
   private static MemoryAurora aurora;
@@ -141,7 +142,6 @@ class LargeTransactionsTest {
   }
 
   @Test
-  @Tag("slow")
   void sortsSpillWithinTheBudget() {
     String sorted =
         "SELECT sum(octet_length(b) / 100000) FROM (SELECT i || zeroblob(100000) AS b FROM c GROUP BY 1)";

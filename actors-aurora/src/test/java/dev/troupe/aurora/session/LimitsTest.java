@@ -13,9 +13,11 @@ import dev.troupe.aurora.SqlSession.Transaction;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Statements that are endless, too deep or too large, and clients that fall asleep. */
+@Tag("slow")
 class LimitsTest {
   /** One instruction of SQLite that compares 10^12 bytes. */
   private static final String ENDLESS_FUNCTION =

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -194,6 +195,7 @@ class StatementsTest {
   }
 
   @Test
+  @Tag("slow")
   void onlyChangedBytesBecomeRedoAndARollbackMakesNone() {
     run(a, numbers(5000) + "INSERT INTO t SELECT i, printf('%600d', i) FROM c");
     long before = aurora.volume.redoBytes();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The volume on members of a real cluster, with the real journal and RocksDB. */
+@Tag("slow")
 class VolumeNodeTest {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final int PAGES = 40;
@@ -49,7 +50,6 @@ class VolumeNodeTest {
   }
 
   @Test
-  @Tag("slow")
   void oneNodeHoldsAllSixSegmentsAndKeepsThemOverACrash() {
     try (TroupeCluster cluster =
         TroupeCluster.ofVoters(1).with(AuroraNode::get).config(SMALL).start()) {

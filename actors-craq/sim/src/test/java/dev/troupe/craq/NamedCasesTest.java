@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cases that the papers and the course's notes name, on one chain of three. */
+@Tag("slow")
 class NamedCasesTest extends OneChain {
   @ParameterizedTest
   @CsvSource({"0,0", "1,1", "2,2", "0,1", "1,2", "0,2"})
@@ -286,7 +287,6 @@ class NamedCasesTest extends OneChain {
   }
 
   @Test
-  @Tag("slow")
   void aFourthNodeTakesItsShareOfChainsHeadsAndTailsAndIsDrainedAgain() {
     start("troupe.craq.chains = 64");
     Cancellable counting = count();

@@ -16,9 +16,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A write-back stops at each of its writes in turn. The files are all old, or all new. */
+@Tag("slow")
 class OrderedModeTest extends Scene {
   private static final String OLD = "o".repeat(70_000);
   private static final String NEW = "n".repeat(70_000);

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Freezes w1 beyond its lease, and checks which of its changes stay. */
+@Tag("slow")
 class ReclaimTest extends Scene {
   private void freezeWhile(Runnable others) {
     long recovered = world.watch.counts().of("logs recovered");

@@ -9,8 +9,10 @@ import dev.troupe.frangipani.petal.Version;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ScrubberTest extends Scene {
   /** Its stripe takes more than one step. */
   private static final String LARGE = "0123456789".repeat(100_000);

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a sync writes, and that this is enough. */
+@Tag("slow")
 class SyncTest extends Scene {
   SyncTest() {
     super(FrangipaniWorld.SETTINGS, SyncTest::withSmallCache);

@@ -17,9 +17,11 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Chunkservers that retire, and those that go without. */
+@Tag("slow")
 class LeavingServersTest {
   private static final ByteString WORDS = ByteString.fromString("words");
   private static final Duration LIMIT = Duration.ofSeconds(20);

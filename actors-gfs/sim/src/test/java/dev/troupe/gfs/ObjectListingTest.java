@@ -19,11 +19,13 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order and the cost of listings. */
+@Tag("slow")
 class ObjectListingTest {
   private static final int[] LETTERS = {
     'a', 'a', '/', '/', '-', '!', '0', 0xD7FF, 0xE000, 0xFFFF, 0x10000, 0x1F600, 0x10FFFF

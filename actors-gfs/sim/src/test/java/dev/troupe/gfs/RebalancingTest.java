@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real chunkservers give replicas to a new one (§4.3), also while the master dies. */
+@Tag("slow")
 class RebalancingTest {
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class DirectWritesTest {
 
   /** A limit on the size of files cuts a write short as a full disk does, and needs no mount. */
   @Test
+  @Tag("slow")
   void aWriteThatEndsWithinABlockFailsWithItsCauseAndIsUndone() throws Exception {
     ProcessBuilder command =
         new ProcessBuilder(

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ class JobEndsTest {
   }
 
   @Test
+  @Tag("slow")
   void aClientWaitsBeyondItsTimeLimitWhileTheInputIsListed() {
     try (OneOwner jobs = world()) {
       jobs.putText("/text", 100);

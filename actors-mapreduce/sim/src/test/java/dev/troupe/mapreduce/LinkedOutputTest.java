@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workers on one file system link to each other's map output, and all others fetch it. */
+@Tag("slow")
 class LinkedOutputTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);

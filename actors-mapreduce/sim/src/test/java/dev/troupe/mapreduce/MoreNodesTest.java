@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.troupe.testkit.sim.CountedReport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code ./troupe sim mapreduce --nodes N}. */
@@ -16,6 +17,7 @@ class MoreNodesTest {
   }
 
   @Test
+  @Tag("slow")
   void workAndFaultsGrowWithTheNodes() {
     CountedReport few = run(3);
     CountedReport many = run(12);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class NoRoomTest {
   }
 
   @Test
+  @Tag("slow")
   void anEvictedJobEndsRightOnTheNodeThatIsLeft() {
     run("sound");
     int tasks = jobs.world.ran.size();

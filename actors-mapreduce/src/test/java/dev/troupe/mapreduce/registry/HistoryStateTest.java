@@ -18,6 +18,7 @@ import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.NetKryo;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the history makes of a coordinator's calls, and how much of it it keeps. */
@@ -95,6 +96,7 @@ class HistoryStateTest {
   }
 
   @Test
+  @Tag("slow")
   void aLargeJobKeepsItsFaultsAndItsLatestAttemptsAlsoInASnapshot() {
     tell(0, 0, RUNNING, LOST);
     for (int map = 1; map <= 200_000; map++) {

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fifty groups on three nodes, whose heartbeats travel together. */
+@Tag("slow")
 class CoalescingTest {
 
   private static final int GROUPS = 50;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What goes wrong in a member fails the run at once, though no client would notice. */
@@ -68,6 +69,7 @@ class MemberWatchesTest {
   }
 
   @Test
+  @Tag("slow")
   void anAssertionThatTheSupervisorWouldHideIsFound() {
     Entries conflicting = Entries.of(List.of(Entry.tick(term() + 1, 0)));
     follower.tell(new AppendEntries(leader.name(), term() + 1, 0, 0, conflicting, 0, 0));

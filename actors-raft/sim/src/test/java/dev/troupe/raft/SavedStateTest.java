@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -103,6 +104,7 @@ class SavedStateTest {
 
   /** Older events and snapshots go one after the other, and none may be missed by what is left. */
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(strings = {"LS", "SL"})
   void aCrashWhileOlderOnesGoLosesNothing(String sizes) {
     for (int crash = 0; crash < CRASHES; crash++) {

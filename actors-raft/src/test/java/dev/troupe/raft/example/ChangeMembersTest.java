@@ -17,10 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How to change who is in a group, as the manual quotes it; here on four nodes in one JVM. */
+@Tag("slow")
 class ChangeMembersTest {
 
   private static final List<String> FIRST = List.of("n1", "n2", "n3");

@@ -19,9 +19,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.serialization.JSerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The executor of troupe-raft-remoting.conf, by itself and under Artery. */
+@Tag("slow")
 public class CallerRunsTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);

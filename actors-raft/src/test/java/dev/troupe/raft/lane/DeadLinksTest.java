@@ -25,9 +25,11 @@ import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections on which bytes vanish, and nobody says so. */
+@Tag("slow")
 class DeadLinksTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -193,6 +194,7 @@ class BadInputTest {
   }
 
   @Test
+  @Tag("slow")
   void aClientThatReadsSlowlyGetsAll() {
     // All of the reading takes longer than the limit, and a pause of the JVM does not.
     try (Redis other =

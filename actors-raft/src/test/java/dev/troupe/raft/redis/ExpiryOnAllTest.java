@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Keys that expire, on three real members: gone from each, with no other command after them. */
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 class ExpiryOnAllTest {

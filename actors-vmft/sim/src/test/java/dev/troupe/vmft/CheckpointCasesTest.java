@@ -14,9 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Periodic checkpoints, and the choices at the start of a guest that has ended. */
+@Tag("slow")
 class CheckpointCasesTest {
   private VmWorld world;
   private Load load;

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.Cancellable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -361,6 +362,7 @@ class NamedCasesTest {
   }
 
   @Test
+  @Tag("slow")
   void aStoppedGuestWaitsForRoomAndOutlivesADamagedCheckpoint() throws IOException {
     begin();
     sim.node(backup.node()).disk().full(true);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recipes behind a relay that loses answers, or cuts the line until the session expires. */
+@Tag("slow")
 class RecipeFaultsTest extends RecipeStage {
   private static final Duration SHORT_SESSION = Duration.ofSeconds(12);
 
@@ -157,7 +158,6 @@ class RecipeFaultsTest extends RecipeStage {
 
   /** One expiry for all recipes, as it takes seconds. */
   @Test
-  @Tag("slow")
   void tokensRiseAcrossAnExpiryAndEveryRecipeGoesOn() {
     ZooKeeperClient far = connect(relay.port(), SHORT_SESSION);
     TestProbe<Tenure> leader = probe();

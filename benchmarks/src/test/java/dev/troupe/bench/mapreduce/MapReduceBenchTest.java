@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The hand-written thread beside the engine of MapReduce in one thread, on short inputs. */
+@Tag("slow")
 class MapReduceBenchTest {
 
   private static final int BYTES = 60_000;

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,6 +137,7 @@ class FileSaveTest {
   }
 
   @Test
+  @Tag("slow")
   void snapshotsOfMoreFilesThanOnePassHoldsAreAllFound() throws IOException {
     int files = 26_000;
     list()

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class CommandLineTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @MethodSource("commands")
   void aCommandReadAloneIsTheSameAsAmongAll(String words) {
     String[] names = words.split(" ", -1);

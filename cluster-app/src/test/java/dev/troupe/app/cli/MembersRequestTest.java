@@ -24,10 +24,12 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code troupe members} makes of a node's answers. n1 leads, n2 follows, n3 is away. */
+@Tag("slow")
 class MembersRequestTest {
   private static final String DONE = "200 {\"voters\": {\"n1\": \"\", \"n2\": \"\"}}";
   private static final String ELECTION = "504 {\"error\": \"perhaps done: it stepped down\"}";

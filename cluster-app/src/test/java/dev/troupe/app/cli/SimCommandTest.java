@@ -57,6 +57,7 @@ class SimCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void seedsThatPassAreCounted() {
     assertThat(run("sim raft --seeds 2 --from-seed 7 --nodes 3")).isEqualTo(ExitCode.OK);
     assertThat(out.toString())

@@ -25,10 +25,12 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application's resource has woken up in doubt, and its coordinator is gone. */
+@Tag("slow")
 class TxCommandTest {
   private static final TxId ID = new TxId(86_400_000, 7, 1);
 

@@ -65,6 +65,7 @@ class VmServiceTest {
   }
 
   @Test
+  @Tag("slow")
   void oneNodeWithTlsRunsAGuestForItsOwnUserAlone() throws Exception {
     Path pem = Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toRealPath();
     start(

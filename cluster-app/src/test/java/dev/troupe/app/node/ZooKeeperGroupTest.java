@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One tree lives through what operators and accidents do to a cluster. */
+@Tag("slow")
 class ZooKeeperGroupTest {
   private static final String ROLES = "troupe.node.roles = [store, zookeeper]\n";
   private static final String NOT_SERVING = "not currently serving";

@@ -23,10 +23,12 @@ import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node that plays ZooKeeper alone, with the default settings. */
+@Tag("slow")
 class ZooKeeperRoutesTest {
   @TempDir static Path folder;
   private static final ZooKeeperUser user = new ZooKeeperUser();

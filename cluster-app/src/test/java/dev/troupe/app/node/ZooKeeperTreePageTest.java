@@ -26,12 +26,14 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code /tree} and {@code /tree.json} on one node with the default settings. */
+@Tag("slow")
 class ZooKeeperTreePageTest {
   @TempDir static Path folder;
   private static final ZooKeeperUser user = new ZooKeeperUser();

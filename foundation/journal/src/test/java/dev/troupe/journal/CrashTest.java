@@ -37,6 +37,7 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
  * the process leaves what the operating system has taken, so this shows the order of things and the
  * recovery, not the disk's own syncs.
  */
+@Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)

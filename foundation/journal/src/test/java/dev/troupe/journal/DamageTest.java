@@ -131,6 +131,7 @@ class DamageTest {
   }
 
   @Test
+  @Tag("slow")
   void aTailWrittenInPartIsCut() throws IOException {
     WalFolder.Place last = wal.lastFrame();
     byte[] whole = Files.readAllBytes(last.file());

@@ -94,6 +94,7 @@ class DurableStateTest extends StateStoreContract {
   }
 
   @Test
+  @Tag("slow")
   void theLastAcknowledgedStateOrTheNextOutlivesThePower(@TempDir Path dir) throws Exception {
     Random random = new Random(Long.getLong("power.seed", 5));
     Map<String, Long> acknowledged = new ConcurrentHashMap<>();

@@ -1,9 +1,11 @@
 package dev.troupe.journal;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ProjectionTest {
   @Test
   void projectionsResumeFromTheirOffsetsAfterAStopAndACrash(@TempDir Path dir) throws Exception {

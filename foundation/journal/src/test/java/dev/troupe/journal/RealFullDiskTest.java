@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real small disk (a tmpfs, which takes root on Linux), filled to its last byte by somebody else:
  * deletes must make room without help, and writes go on.
  */
+@Tag("slow")
 class RealFullDiskTest {
   private static final int EVENT_BYTES = 8_000;
 

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.rocksdb.FlushOptions;
 
 /** Zeroes sectors of RocksDB's own logs, as Aurora, CRAQ and the journal's tables have them. */
+@Tag("slow")
 class RocksHolesTest {
   @TempDir Path dir;
   private final List<Integer> written = new ArrayList<>();

@@ -13,6 +13,7 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.typed.EventEnvelope;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class SlicesTest extends SlicesContract {
   }
 
   @Test
+  @Tag("slow")
   void aBuildAmongWritesAndCrashesGivesEachEventOnceAndInOrder(@TempDir Path dir) {
     Random random = new Random(31);
     Map<String, List<Object>> written = new TreeMap<>();

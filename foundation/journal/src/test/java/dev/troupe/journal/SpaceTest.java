@@ -9,11 +9,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Disk and heap follow what is alive, not what was ever written. */
+@Tag("slow")
 @Isolated("it looks at the heap of the whole JVM")
 class SpaceTest {
   private static final int ROUNDS = 150;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What RocksDB does on a real disk without a free byte: everything fails at once, and nothing waits
  * for room.
  */
+@Tag("slow")
 class TablesFullDiskTest {
   private static final int WRITE_BUFFER = 1 << 20;
   private static final int EVENT_BYTES = 8_000;

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -63,6 +64,7 @@ class KryoFuzzTest {
   }
 
   @Test
+  @Tag("slow")
   void randomBytesAreRefused() {
     int refused = 0;
     for (int i = 0; i < 60_000; i++) {

@@ -14,9 +14,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a lane does with strangers, and with peers that do not keep up. */
+@Tag("slow")
 class LaneBoundsTest {
 
   private static final int PATIENCE_MILLIS = 10_000;

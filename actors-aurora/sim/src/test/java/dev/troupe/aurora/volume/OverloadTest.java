@@ -7,6 +7,7 @@ import dev.troupe.aurora.volume.VolumeMessage.Order;
 import dev.troupe.testkit.sim.JournalStalls;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OverloadTest extends Scripted {
@@ -53,6 +54,7 @@ class OverloadTest extends Scripted {
   }
 
   @Test
+  @Tag("slow")
   void anUnansweredOrderIsRepeatedEverMoreSeldom() {
     start(3, "call-timeout = 10s");
     List<VolumeWorld.Sent> orders = watch(Order.class);

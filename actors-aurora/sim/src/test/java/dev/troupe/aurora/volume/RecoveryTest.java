@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -336,6 +337,7 @@ class RecoveryTest extends Scripted {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(ints = {1, 2_000})
   void aTakeoverMovesNoPageAndTakesUnderTwoSecondsAtAnySize(int pages) {
     start(3, "writer-timeout = 1200ms, batch-bytes = 64 KiB, max-redo-bytes = 8 MiB");

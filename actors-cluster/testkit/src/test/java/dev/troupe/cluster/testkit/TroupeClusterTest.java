@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("slow")
 @Timeout(180)
 class TroupeClusterTest {
   @RegisterExtension
@@ -48,7 +49,6 @@ class TroupeClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void cutsAndDelaysReachTheDataLane() throws InterruptedException {
     assertThat(sendOnLane("n1", "n2", "before")).isEqualTo(on("n2").receive(ofSeconds(60)).get());
 

@@ -38,6 +38,7 @@ class GfsNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void aCallWaitsForTheClusterAndFilesOutliveTheMaster(@TempDir Path folder) throws IOException {
     Path report = Files.writeString(folder.resolve("report"), "all is wéll");
     Path copy = folder.resolve("copy");

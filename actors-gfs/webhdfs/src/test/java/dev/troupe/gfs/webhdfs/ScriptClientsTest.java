@@ -21,10 +21,12 @@ import java.util.stream.IntStream;
 import org.apache.hadoop.fs.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The requests of fsspec, HdfsCLI and npm's webhdfs. {@code scripts/trial webhdfs} runs them. */
+@Tag("slow")
 @Timeout(120)
 class ScriptClientsTest {
 

@@ -34,10 +34,12 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Jobs over a folder as Spark leaves it: partitions, packed parts, checksums and markers. */
+@Tag("slow")
 @Timeout(180)
 class SparkFolderTest {
 

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real child JVMs: what their classes do ends them at most, and is told as what it is. */
+@Tag("slow")
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class ProcessTaskRunnerTest {
 
@@ -122,7 +123,6 @@ class ProcessTaskRunnerTest {
 
   /** Else a good key could be skipped, and an attempt whose write hangs would get no backup. */
   @Test
-  @Tag("slow")
   void waitingForTheWorkerIsNeitherSilenceNorProgressNorTheFaultOfAKey() throws Exception {
     Files.writeString(input, ("x".repeat(999) + "\n").repeat(12_000));
     Map<String, String> limits =

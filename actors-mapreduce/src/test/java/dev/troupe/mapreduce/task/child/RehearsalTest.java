@@ -2,9 +2,11 @@ package dev.troupe.mapreduce.task.child;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A child JVM ignores a failed rehearsal, and would only be slower for it. */
+@Tag("slow")
 class RehearsalTest {
   @Test
   void allItsTasksSucceed() {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ class RepeatCountsTest {
    * batch, and with the smaller buffers some no longer fit.
    */
   @ParameterizedTest
+  @Tag("slow")
   @MethodSource("seeds")
   void theRunHasEachKeyOnceAndInThePartitionOfItsHash(int seed) throws IOException {
     Random random = new Random(seed);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class SortPropertiesTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @MethodSource("seeds")
   void keysAreSortedAndValuesKeepTheirOrder(int seed) {
     Random random = new Random(seed * 7919L);

@@ -145,6 +145,7 @@ class FormationTest {
 
   /** An overloaded machine: again and again one node stands still, for up to 15 s. */
   @Test
+  @Tag("slow")
   void nodesThatKeepStallingComeTogether() {
     for (int seed = 0; seed < HISTORIES; seed++) {
       ModelWorld world = new ModelWorld(3, seed, seed % 2 == 0);
@@ -189,6 +190,7 @@ class FormationTest {
   }
 
   @Test
+  @Tag("slow")
   void whateverHappenedAllNodesComeToBeInOneClusterAndStayThere() {
     for (int seed = 0; seed < HISTORIES; seed++) {
       ModelWorld world = new ModelWorld(3 + seed % 2, seed, seed % 3 == 0);

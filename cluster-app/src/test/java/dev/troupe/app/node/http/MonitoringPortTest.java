@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +120,7 @@ class MonitoringPortTest {
   }
 
   @Test
+  @Tag("slow")
   void slowClientsKeepTheirPlacesOnlyForTheTimeLimit() throws IOException {
     long start = System.nanoTime();
     try (Socket silent = connect(ALLOWED);

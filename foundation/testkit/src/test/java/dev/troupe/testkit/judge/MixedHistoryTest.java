@@ -6,6 +6,7 @@ import dev.troupe.testkit.judge.CounterModel.Read;
 import dev.troupe.testkit.judge.History.Operation;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Histories as long as those of a night's run, with puts, appends, compare-and-sets and counters
  * mixed on each key, are decided in seconds, be they right or wrong.
  */
+@Tag("slow")
 class MixedHistoryTest {
   private static final int COUNT = 100_000;
 

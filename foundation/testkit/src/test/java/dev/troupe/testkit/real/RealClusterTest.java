@@ -80,6 +80,7 @@ class RealClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void aCutLinkIsSeenAndHeals() throws TimeoutException {
     try (RealCluster cluster =
         RealCluster.of(folder, "n1", "n2")

@@ -18,10 +18,12 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Links that are slow or lose messages, between two real nodes whose guardians note what comes. */
+@Tag("slow")
 class SlowLinksTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration FOR_EVER = Duration.ofHours(1);
