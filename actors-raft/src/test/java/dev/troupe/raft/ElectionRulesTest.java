@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who gets a vote (§5.2, §5.4.1), and who gets a pre-vote (thesis 9.6). */
+/** Tests the rules for granting votes (§5.2, §5.4.1) and pre-votes (thesis 9.6). */
 class ElectionRulesTest {
 
   private static final String SELF = "n1";

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets in, and what the port refuses. */
+/** Tests the SFTP port's authentication and limits. */
 @Timeout(120)
 class SftpAccessTest {
   @TempDir Path folder;

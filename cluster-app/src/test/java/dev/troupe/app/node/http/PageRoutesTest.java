@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who gets what of the page. {@code PageInBrowserTest} looks at it. */
+/** Tests the page's routes and their access rules. {@code PageInBrowserTest} renders it. */
 class PageRoutesTest {
 
   private final CompletableFuture<JsonNode> late = new CompletableFuture<>();
