@@ -8,6 +8,7 @@ import java.util.Optional;
 /**
  * A test of one column, for {@link Table#where}. Decimals are compared by value, so 1.5 is 1.50.
  */
+@SuppressWarnings("UnusedTypeParameter") // It ties the condition to its column.
 public final class Condition<V> {
   private final ValueSet values;
 

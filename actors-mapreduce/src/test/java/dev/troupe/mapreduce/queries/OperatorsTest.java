@@ -118,7 +118,7 @@ class OperatorsTest {
     Pipeline counts =
         in ->
             in.lines()
-                .flatMap(Long.class, line -> LongStream.range(0, 150_000).boxed()::iterator)
+                .flatMap(Long.class, line -> LongStream.range(0, 150_000).boxed().toList())
                 .groupBy(n -> n)
                 .aggregate(count(), (n, count) -> new Counted("times " + count, n))
                 .groupBy(Counted::word)

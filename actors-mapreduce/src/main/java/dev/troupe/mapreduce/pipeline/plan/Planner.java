@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,9 +23,9 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class Planner {
   private final List<Stage> stages = new ArrayList<>();
-  private final Map<Node, Integer> uses = new IdentityHashMap<>();
-  private final Map<Node, Stage.Earlier> kept = new IdentityHashMap<>();
-  private final Map<Node, Integer> broadcast = new IdentityHashMap<>();
+  private final IdentityHashMap<Node, Integer> uses = new IdentityHashMap<>();
+  private final IdentityHashMap<Node, Stage.Earlier> kept = new IdentityHashMap<>();
+  private final IdentityHashMap<Node, Integer> broadcast = new IdentityHashMap<>();
 
   /**
    * Rows on their way, whose destination is not known yet.
