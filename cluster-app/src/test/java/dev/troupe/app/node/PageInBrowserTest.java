@@ -83,6 +83,7 @@ class PageInBrowserTest {
       guests();
       jobWithABackupAndALostWorker();
       failedJob();
+      pipeline();
       browser.follow("ZooKeeper");
       browser.awaitText("znodes", "Children");
       nodeThatHasGone();
@@ -193,6 +194,24 @@ class PageInBrowserTest {
     check("jobs");
   }
 
+  private void pipeline() throws IOException {
+    await(gfs.writeString("/words", "a\nb\nc\na\nb\n"));
+    String job = CommonestWords.class.getName();
+    new Commands(folder)
+        .run(ExitCode.OK, "mr", "run", "--jar", jar(), "--job", job, "/words", "/top");
+    browser.awaitText("stage 2 of 2");
+    assertThat(browser.count("tbody tr")).as("two jobs and the pipeline").isEqualTo(3);
+    browser.follow("CommonestWords");
+    browser.awaitElement(".heading .good");
+    String rows =
+        "[...document.querySelectorAll('td[data-title^=Rows]')].map(it => it.textContent).join()";
+    assertThat(browser.eval(rows).asText()).isEqualTo("5,3,3,2");
+    check("pipeline");
+    browser.follow("Stage 1");
+    browser.awaitElement(".track .bar");
+    browser.awaitText("Jobs / CommonestWords / ", "stage 1 of 2");
+  }
+
   private void jobWithABackupAndALostWorker() throws Exception {
     Path gate = folder.resolve("gate");
     browser.open(submit(gate.toString(), "/held"));
@@ -252,7 +271,12 @@ class PageInBrowserTest {
   private String jar() throws IOException {
     Path jar = folder.resolve("job.jar");
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-      for (Class<?> type : List.of(HeldJob.class, HeldJob.Waiting.class)) {
+      for (Class<?> type :
+          List.of(
+              HeldJob.class,
+              HeldJob.Waiting.class,
+              CommonestWords.class,
+              CommonestWords.Word.class)) {
         String name = type.getName().replace('.', '/') + ".class";
         out.putNextEntry(new JarEntry(name));
         try (InputStream in = type.getResourceAsStream("/" + name)) {
