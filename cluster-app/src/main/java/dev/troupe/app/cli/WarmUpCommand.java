@@ -2,6 +2,7 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.frangipani.Copy;
 import dev.troupe.app.frangipani.FileTrees;
 import dev.troupe.app.frangipani.FsConnection;
@@ -14,6 +15,7 @@ import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.mapreduce.JobStartWarmUp;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodeProcess;
+import dev.troupe.app.node.NodeServices;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
@@ -37,6 +39,7 @@ import dev.troupe.mapreduce.task.child.WarmUp;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +47,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.zookeeper.CreateMode;
 import picocli.CommandLine.Command;
 
@@ -65,14 +71,20 @@ final class WarmUpCommand implements Callable<Integer> {
     Path data = Files.createTempDirectory("troupe-warm-up-");
     ClusterFile file = new ClusterFile(data, 1, Ports.freeBase(1), Optional.empty());
     Place place = file.places().get(0);
+    file.write();
     NodeConfigWriter.write(file, place);
     // This node has no TLS, and root may be its user: it must not run other accounts' jobs.
     Files.writeString(
         data.resolve(NodeConfigWriter.COMMON_FILE),
-        "troupe.node.roles = [store, gfs, frangipani, zookeeper]\n");
+        "troupe.node.roles = [store, gfs, frangipani, zookeeper]\ntroupe.gfs.replication = 1\n");
+    CompletableFuture<ActorSystem<?>> system = new CompletableFuture<>();
+    NodeServices.Factory services =
+        (started, settings) -> {
+          system.complete(started);
+          return AllServices.start(started, settings);
+        };
     Thread node =
-        new Thread(
-            () -> NodeProcess.run(place.configFile(), AllServices::start, line -> {}), "warm-up");
+        new Thread(() -> NodeProcess.run(place.configFile(), services, line -> {}), "warm-up");
     node.setDaemon(true);
     node.start();
     try {
@@ -86,13 +98,12 @@ final class WarmUpCommand implements Callable<Integer> {
         throw new CommandFailure(ExitCode.FAILED, "the node was not ready within " + LIMIT);
       }
       useOnce(file, status);
-      TroupeCommand.commandLineFor("mr", "sort").parseArgs("mr", "sort", "-Da=b", "/a", "/b");
-      JobStartWarmUp.run(KnownCluster.of(file), "/a");
       useFileCommands(file);
       useFrangipani(file);
       useZooKeeper(file);
       WarmUp.run(); // child JVMs use the archive of their node
       WarmUp.tables();
+      JobStartWarmUp.run(system.join(), KnownCluster.of(file), () -> useJobCommands(file));
       return ExitCode.OK;
     } finally {
       // The node still runs, and could make a file in a folder that is just being emptied.
@@ -100,9 +111,27 @@ final class WarmUpCommand implements Callable<Integer> {
     }
   }
 
+  private static void execute(String... line) {
+    StringWriter said = new StringWriter();
+    PrintWriter both = new PrintWriter(said);
+    int code = TroupeCommand.commandLineFor(line).setOut(both).setErr(both).execute(line);
+    if (code != ExitCode.OK) {
+      throw new CommandFailure(code, String.join(" ", line) + ": " + said);
+    }
+  }
+
+  /** PageRank is a chain that ends with a sort. A job without room on the disk would wait. */
+  private static void useJobCommands(ClusterFile file) {
+    String data = "--data=" + file.data();
+    Runnable rank =
+        () -> execute("mr", "pagerank", data, "-Dpagerank.iterations=0", "/a", "/ranks");
+    GfsConnection.await(
+        CompletableFuture.runAsync(rank, OwnThread::execute)
+            .orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS));
+  }
+
   private static void useFileCommands(ClusterFile file) {
     GfsConnection.prepare();
-    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     String data = "--data=" + file.data();
     String local = file.data().resolve("copy").toString();
     for (String[] line :
@@ -112,7 +141,7 @@ final class WarmUpCommand implements Callable<Integer> {
             new String[] {"gfs", "get", data, "/a", local},
             new String[] {"gfs", "put", data, "--replication=1", local, "/b"},
             new String[] {"gfs", "rm", data, "--for-good", "/b"})) {
-      TroupeCommand.commandLineFor(line).setOut(nowhere).setErr(nowhere).execute(line);
+      execute(line);
     }
   }
 

@@ -4,78 +4,76 @@ import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.socket.NodeSocket;
-import dev.troupe.mapreduce.GfsJobFiles;
-import dev.troupe.mapreduce.JobPhase;
-import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.TaskCount;
-import dev.troupe.mapreduce.cluster.JobAttachments;
-import dev.troupe.mapreduce.cluster.JobPreparation;
-import dev.troupe.mapreduce.cluster.JobSubmission;
-import dev.troupe.mapreduce.jobs.Sort;
+import dev.troupe.mapreduce.cluster.PrivateJobs;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.child.ClassPath;
-import dev.troupe.mapreduce.task.files.InputNotes;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.spi.ToolProvider;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
 
-/** Loads the classes that starting a job needs, for the class archive. No job runs. */
+/** Loads the classes that commands and nodes need for a job, for the class archive. */
 @InternalApi
 public final class JobStartWarmUp {
 
+  private static final String SOURCE =
+      """
+      import dev.troupe.mapreduce.api.*;
+      import dev.troupe.mapreduce.pipeline.*;
+
+      public class Query implements Pipeline {
+        record Row(String text, long number) {}
+
+        public Output define(Inputs in) {
+          return in.read(Row.class).filter(row -> !row.text().equals("a" + row.number()))
+              .groupBy(Row::text).aggregate(Aggregate.sum(Row::number), Row::new)
+              .write(OutputKind.PARQUET);
+        }
+      }
+      """;
+
   private JobStartWarmUp() {}
 
-  /** Takes the sample for a sort of this file in GFS. The cluster needs no worker. */
-  public static void run(KnownCluster cluster, String input)
-      throws IOException, InterruptedException {
-    String sort = Sort.class.getName();
-    try (MapReduceConnection connection =
-            new MapReduceConnection(GfsConnection.open(cluster), List.of(), List.of());
-        JobLoader loader = new JobLoader(Optional.empty())) {
-      connection.jobs().status(JobPreparation.newId(sort));
-      GfsConnection files = connection.files();
-      GfsJobFiles gfs = new GfsJobFiles(files.gfs(), files.system());
-      Place node = cluster.places().get(0);
+  /**
+   * Lets commands run built-in jobs.
+   *
+   * @param node the cluster's only one, which does not have the role of MapReduce
+   */
+  public static void run(ActorSystem<?> node, KnownCluster cluster, Runnable commands)
+      throws IOException {
+    Place place = cluster.places().get(0);
+    JobClient.prepare(true);
+    new MapReduceConnection(GfsConnection.open(cluster), List.of(), List.of()).close();
+    try (PrivateJobs jobs = new PrivateJobs(node)) {
       NodeSocket socket =
-          JobSocket.open(node.data(), node.name(), node.http(), gfs, connection::jobs);
+          JobSocket.open(place.data(), place.name(), place.http(), jobs.files(), jobs::client);
       try (socket;
-          JobClient client = JobClient.throughNode(cluster).orElse(JobClient.of(connection))) {
-        JobClient.prepare(true);
-        client.whenEnded("none").cancel(false);
-        new JobSubmission(new JobClientFiles(client), client.calls(), loader, JobAttachments.NONE)
-            .prepare(new Sort(), List.of(input), "/sorted", Map.of(), spec -> spec);
+          JobClient reached = JobClient.throughNode(cluster).orElse(null)) {
+        if (reached != null) { // a long path takes no socket
+          commands.run();
+        }
       }
     }
     checkJar();
-    watch();
-  }
-
-  private static void watch() throws InterruptedException {
-    JobStatus begun = status(JobPhase.MAPPING);
-    InputNotes.lines(begun.counters());
-    new JobWatch(
-            new PrintWriter(Writer.nullWriter()),
-            job -> status(JobPhase.DONE),
-            job -> CompletableFuture.completedFuture(status(JobPhase.DONE)))
-        .untilEnd(begun);
-  }
-
-  private static JobStatus status(JobPhase phase) {
-    TaskCount tasks = new TaskCount(1, 0, 0, 0);
-    return new JobStatus("job", "job", "/b", phase, tasks, tasks, 1, 0, new TreeMap<>(), "", 0, 0);
+    compile(Files.createDirectory(place.data().resolve("source")));
   }
 
   /** A job in a jar has its code read. Any jar will do for that, such as the engine's own. */
   private static void checkJar() throws IOException {
     try (JobLoader loader = new JobLoader(ClassPath.placeOf(WordCount.class))) {
       loader.describe(WordCount.class.getName(), List.of("/a"), "/b", Map.of(), Optional.empty());
+    }
+  }
+
+  private static void compile(Path folder) throws IOException {
+    if (ToolProvider.findFirst("javac").isPresent()) {
+      JobSource.compile(Files.writeString(folder.resolve("Query.java"), SOURCE), List.of(), folder);
     }
   }
 }

@@ -58,7 +58,9 @@ public final class MapReduceNode implements Extension {
     GfsNode gfs = GfsNode.get(system);
     jobs = new Once<>(() -> new ApplicationJobs(system, gfs.client(), client()));
     registry = new RegistryHost(node, gfs, settings);
-    worker = work.map(own -> new WorkerHost(node, gfs, settings, own, registry::address));
+    worker =
+        work.map(
+            own -> new WorkerHost(node, gfs, node.network(), settings, own, registry::address));
     node.atStop(this::stop);
   }
 

@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.worker.TaskLogFolder;
 import dev.troupe.mapreduce.worker.TaskLogServer;
 import dev.troupe.net.Address;
+import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -41,6 +42,7 @@ final class WorkerHost {
   WorkerHost(
       ClusterNode node,
       GfsNode gfs,
+      Network network,
       MapReduceSettings settings,
       WorkerSettings own,
       Supplier<Address> registry) {
@@ -61,7 +63,7 @@ final class WorkerHost {
             settings,
             NodeClock.system(),
             new SecureRandom(),
-            node.network(),
+            network,
             () -> stopped ? null : registry.get(),
             new GfsJobFiles(files, system),
             runner,
@@ -77,9 +79,7 @@ final class WorkerHost {
         MapReduceActors.WORKER,
         Props.empty());
     system.systemActorOf(
-        restarting(TaskLogServer.create(logs, node.network(), io)),
-        "mapreduce-logs",
-        Props.empty());
+        restarting(TaskLogServer.create(logs, network, io)), "mapreduce-logs", Props.empty());
     node.announce(MapReduceNode.ROLE);
   }
 
