@@ -111,6 +111,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param declined orders since its last report for which it had no room
    * @param full why its disk has room for no job; else empty
    * @param evicted the jobs that have not fitted on its disk, each with the cause
+   * @param cold whether its next task would have to start a JVM
    */
   @Growing
   record WorkerReport(
@@ -125,12 +126,32 @@ public sealed interface MapReduceMessage extends KryoMessage {
       int busy,
       List<AttemptId> declined,
       String full,
-      SortedMap<String, String> evicted)
+      SortedMap<String, String> evicted,
+      boolean cold)
       implements ToRegistry {
 
     /** An older worker says nothing of its disk. */
     public WorkerReport {
       full = full == null ? "" : full;
+    }
+
+    /** As 60466c04 sends it. */
+    public WorkerReport(
+        Address worker,
+        long life,
+        long number,
+        String rack,
+        int slots,
+        List<AttemptReport> attempts,
+        int format,
+        List<AttemptReport> current,
+        int busy,
+        List<AttemptId> declined,
+        String full,
+        SortedMap<String, String> evicted) {
+      this(
+          worker, life, number, rack, slots, attempts, format, current, busy, declined, full,
+          evicted, false);
     }
 
     /** As 08f2418d sends it. */

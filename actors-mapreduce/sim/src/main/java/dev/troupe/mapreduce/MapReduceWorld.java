@@ -98,6 +98,9 @@ final class MapReduceWorld implements AutoCloseable {
   /** Tells each node's worker about the room on its disk. */
   final Map<String, Consumer<RoomWatch.News>> roomListeners = new TreeMap<>();
 
+  /** Set before the run begins: all workers say that they have no JVM. */
+  boolean cold;
+
   private final List<String> workers;
   private final Path disks;
   private final Map<String, Integer> old = new TreeMap<>();
@@ -215,7 +218,8 @@ final class MapReduceWorld implements AutoCloseable {
                     if (running > settings.slots()) {
                       sim.found(Rule.SLOTS, world.nodeName() + " runs " + running);
                     }
-                  });
+                  },
+                  cold);
           // Watched: what fails ends its node, and the run.
           context.watch(
               context.spawn(

@@ -32,6 +32,7 @@ final class SlowRunner implements TaskRunner {
   private final Supplier<Optional<Fault>> breaks;
   private final Consumer<AttemptId> begins;
   private final IntConsumer watch;
+  private final boolean cold;
   private final Map<String, CompletableFuture<?>> waiting = new TreeMap<>();
 
   /**
@@ -41,6 +42,7 @@ final class SlowRunner implements TaskRunner {
    * @param breaks what breaks the next task instead of its end
    * @param begins is told of each attempt whose time is over, just before it does its work
    * @param watch is told how many tasks run, whenever one is added
+   * @param cold whether it says that it has no JVM
    */
   SlowRunner(
       TaskRunner runner,
@@ -48,13 +50,20 @@ final class SlowRunner implements TaskRunner {
       BiConsumer<Duration, Runnable> after,
       Supplier<Optional<Fault>> breaks,
       Consumer<AttemptId> begins,
-      IntConsumer watch) {
+      IntConsumer watch,
+      boolean cold) {
     this.runner = runner;
     this.duration = duration;
     this.after = after;
     this.breaks = breaks;
     this.begins = begins;
     this.watch = watch;
+    this.cold = cold;
+  }
+
+  @Override
+  public boolean isCold() {
+    return cold;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.coordinator;
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.mapreduce.MapReduceSettings.Patience;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,11 @@ final class Rules {
   /** The nine pauses take over eight minutes, which is far more than a master needs. */
   private static final int MOST_ASKED = 10;
 
+  private static final long TINY_INPUT_BYTES = 64 << 10;
+
+  /** Reduce tasks that take longer than this are worth further JVMs. */
+  private static final Duration WITHOUT_NEW_JVMS = Duration.ofSeconds(2);
+
   /** A worker that can run so many attempts more. */
   record Free(Address worker, String rack, int slots) {}
 
@@ -39,6 +45,19 @@ final class Rules {
   }
 
   private Rules() {}
+
+  /**
+   * Whether reduce tasks pass over workers that would have to start a JVM. The JVM of a tiny job's
+   * only map task runs them all in less time than that takes.
+   *
+   * @param reducing how long ago the first one could be given out
+   */
+  static boolean sparesColdWorkers(List<Split> splits, Duration reducing) {
+    return splits.size() == 1
+        && !FileList.isList(splits.get(0))
+        && splits.get(0).length() <= TINY_INPUT_BYTES
+        && reducing.compareTo(WITHOUT_NEW_JVMS) < 0;
+  }
 
   /**
    * Who runs what: as many tasks as possible on nodes that hold their input, then on the same rack,

@@ -61,6 +61,7 @@ final class Scheduler {
   private final Set<String> withRoom = new TreeSet<>();
 
   private OptionalLong withoutRoomSince = OptionalLong.empty();
+  private OptionalLong reducingSince = OptionalLong.empty();
   private Locality locality = Locality.NONE;
 
   Scheduler(Setup setup, State state) {
@@ -318,14 +319,15 @@ final class Scheduler {
     if (!waits(kind)) {
       return false;
     }
+    boolean warmOnly = kind == Kind.REDUCE && sparesColdWorkers();
     List<Free> free = new ArrayList<>();
     for (String node : List.copyOf(mayBeFree.get(kind))) {
       WorkerReport worker = workers.report(node);
       int room = withRoom.contains(node) ? slots.room(worker, kind, phase) : 0;
-      if (room > 0) {
-        free.add(new Free(worker.worker(), worker.rack(), room));
-      } else {
+      if (room <= 0) {
         mayBeFree.get(kind).remove(node);
+      } else if (!warmOnly || !worker.cold() || outputs.nodes().contains(node)) {
+        free.add(new Free(worker.worker(), worker.rack(), room));
       }
     }
     List<Assignment> assigned =
@@ -338,6 +340,12 @@ final class Scheduler {
                     new TaskId(kind, number), withRoom, setup.settings().patience(), now()));
     assigned.forEach(assignment -> run(new TaskId(kind, assignment.task()), assignment.worker()));
     return !assigned.isEmpty();
+  }
+
+  private boolean sparesColdWorkers() {
+    reducingSince = OptionalLong.of(reducingSince.orElse(now()));
+    return Rules.sparesColdWorkers(
+        setup.splits(), Duration.ofNanos(now() - reducingSince.getAsLong()));
   }
 
   private boolean waits(Kind kind) {

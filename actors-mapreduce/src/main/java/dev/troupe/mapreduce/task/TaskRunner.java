@@ -33,6 +33,12 @@ public interface TaskRunner extends AutoCloseable {
     return false;
   }
 
+  /** Whether it runs tasks in child JVMs, and has none now. */
+  @InternalApi
+  default boolean isCold() {
+    return false;
+  }
+
   /** The processes in which its tasks run now. */
   @InternalApi
   default JobProcesses processes() {

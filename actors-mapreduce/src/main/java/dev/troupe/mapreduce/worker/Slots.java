@@ -374,7 +374,8 @@ public final class Slots {
                   busy(),
                   declined,
                   room.full(),
-                  room.evicted()),
+                  room.evicted(),
+                  setup.runner().isCold()),
               slack);
     }
   }

@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.ReduceResult;
 import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.TaskFailure;
@@ -89,6 +90,11 @@ final class MemberRunner implements TaskRunner {
       String what = hasJar ? "the job brings a jar" : "the job runs programs";
       return failed(Fault.Kind.BAD_JOB, what + NO_JARS);
     }
+    if (PipelineStage.is(job)
+        && !allowed.jarJobs()
+        && allowed.classPathJobs() == ClassPathJobs.BUILT_IN) {
+      return failed(Fault.Kind.BAD_JOB, "a pipeline brings its functions" + NO_JARS);
+    }
     try {
       boolean here = !bringsCode && allowed.classPathJobs() == ClassPathJobs.OWN_JVM;
       return task.apply(here ? ownJvm() : childJvms());
@@ -125,6 +131,12 @@ final class MemberRunner implements TaskRunner {
   @Override
   public JobProcesses processes() {
     return childJvms == null ? JobProcesses.NONE : childJvms.processes();
+  }
+
+  @Override
+  public boolean isCold() {
+    return allowed.classPathJobs() != ClassPathJobs.OWN_JVM
+        && (childJvms == null || childJvms.isCold());
   }
 
   private List<TaskRunner> open() {

@@ -106,12 +106,12 @@ final class ChildMain {
   private void rehearse(ChildOrder order) {
     Rehearsal.touchHeap(order.settings());
     try {
-      if (order.tables()) {
-        TableRehearsal.run(orders::isEmpty);
-      } else {
-        Rehearsal.run(orders::isEmpty);
+      switch (order.work()) {
+        case TEXT -> Rehearsal.run(orders::isEmpty);
+        case TABLES -> TableRehearsal.run(orders::isEmpty);
+        case PIPELINE -> PipelineRehearsal.run(orders::isEmpty);
       }
-    } catch (IOException | TaskFailure e) {
+    } catch (IOException | TaskFailure | InvalidJobException e) {
       // As in the warm-up; or the application has no Parquet.
     }
     if (orders.isEmpty()) {

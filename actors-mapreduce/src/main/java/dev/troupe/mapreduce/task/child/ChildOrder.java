@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.ReduceTask;
+import dev.troupe.mapreduce.task.input.TableInput;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param reduce a reduce task to run
  * @param giveUp says instead that the task that runs has taken too long, and how
  * @param classPathJobs whether a job without a jar sees the JVM's whole class path
- * @param tables whether the job that runs, or is to be rehearsed, reads or writes tables
+ * @param work the kind of job that runs, or is to be rehearsed
  */
 record ChildOrder(
     Optional<MapTask> map,
@@ -23,11 +24,25 @@ record ChildOrder(
     Optional<String> giveUp,
     EngineSettings settings,
     boolean classPathJobs,
-    boolean tables) {
+    Work work) {
 
-  static ChildOrder toRehearse(EngineSettings settings, boolean tables) {
+  /** Each kind has its own rehearsal. */
+  enum Work {
+    TEXT,
+    TABLES,
+    PIPELINE;
+
+    static Work of(JobSpec job) {
+      if (PipelineStage.is(job)) {
+        return PIPELINE;
+      }
+      return TableInput.readsOrWritesTable(job) ? TABLES : TEXT;
+    }
+  }
+
+  static ChildOrder toRehearse(EngineSettings settings, Work work) {
     return new ChildOrder(
-        Optional.empty(), Optional.empty(), Optional.empty(), settings, false, tables);
+        Optional.empty(), Optional.empty(), Optional.empty(), settings, false, work);
   }
 
   boolean isRehearsal() {
@@ -55,6 +70,6 @@ record ChildOrder(
   /** The order to end this task. */
   ChildOrder toGiveUp(String why) {
     return new ChildOrder(
-        Optional.empty(), Optional.empty(), Optional.of(why), settings, classPathJobs, tables);
+        Optional.empty(), Optional.empty(), Optional.of(why), settings, classPathJobs, work);
   }
 }

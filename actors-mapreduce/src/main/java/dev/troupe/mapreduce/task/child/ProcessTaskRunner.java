@@ -11,7 +11,7 @@ import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
-import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.child.ChildOrder.Work;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -60,7 +60,8 @@ public final class ProcessTaskRunner implements TaskRunner {
   private final boolean classPathJobs;
   private final Logs logs;
   private final Children children;
-  private volatile boolean lastHadTables;
+  private volatile boolean cold = true;
+  private volatile Work lastWork = Work.TEXT;
   private final Map<AttemptId, Attempt> attempts = new ConcurrentHashMap<>();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> daemon(task, "troupe-task"));
@@ -143,11 +144,9 @@ public final class ProcessTaskRunner implements TaskRunner {
   }
 
   private ChildOrder order(Optional<MapTask> map, Optional<ReduceTask> reduce) {
-    boolean tables =
-        TableInput.readsOrWritesTable(
-            map.map(MapTask::job).orElseGet(() -> reduce.orElseThrow().job()));
-    lastHadTables = tables;
-    return new ChildOrder(map, reduce, Optional.empty(), settings.engine(), classPathJobs, tables);
+    Work work = Work.of(map.map(MapTask::job).orElseGet(() -> reduce.orElseThrow().job()));
+    lastWork = work;
+    return new ChildOrder(map, reduce, Optional.empty(), settings.engine(), classPathJobs, work);
   }
 
   private <T> CompletionStage<T> start(
@@ -233,6 +232,7 @@ public final class ProcessTaskRunner implements TaskRunner {
   /** Starts or ends the checks, after the attempts or the children have changed. */
   private void scheduleChecks() {
     boolean needed = !attempts.isEmpty() || !children.isEmpty();
+    cold = !needed;
     if (needed && checks == null) {
       long interval = settings.checkInterval().toMillis();
       checks = watch.scheduleWithFixedDelay(this::check, interval, interval, TimeUnit.MILLISECONDS);
@@ -247,7 +247,7 @@ public final class ProcessTaskRunner implements TaskRunner {
     try {
       attempts.values().forEach(attempt -> attempt.check(now));
       children.endExpired(now);
-      children.rehearseIfIdle(ChildOrder.toRehearse(settings.engine(), lastHadTables), now);
+      children.rehearseIfIdle(ChildOrder.toRehearse(settings.engine(), lastWork), now);
       scheduleChecks();
     } catch (RuntimeException e) {
       // Whatever it was, the other attempts are looked after the next time.
@@ -271,6 +271,12 @@ public final class ProcessTaskRunner implements TaskRunner {
   @InternalApi
   public JobProcesses processes() {
     return children;
+  }
+
+  @Override
+  @InternalApi
+  public boolean isCold() {
+    return cold;
   }
 
   @Override

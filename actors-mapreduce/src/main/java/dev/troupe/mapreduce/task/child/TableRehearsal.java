@@ -55,9 +55,7 @@ final class TableRehearsal {
 
   static void run(int rounds, int rows, BooleanSupplier goesOn) throws IOException, TaskFailure {
     try (TemporaryFolder folder = TemporaryFolder.named("troupe-rehearsal-")) {
-      Path table = folder.path().resolve("table");
-      Path count = Files.writeString(folder.path().resolve("count"), String.valueOf(rows));
-      run(job -> job.mapper(Generate.class).mapOnly(), table, count);
+      Path table = generate(folder.path(), rows);
       for (int i = 0; i < 2 * rounds && goesOn.getAsBoolean(); i++) {
         Job sum =
             job -> job.mapper(Amounts.class).combiner(DecimalSum.class).reducer(DecimalSum.class);
@@ -65,6 +63,14 @@ final class TableRehearsal {
         run(i % 2 == 0 ? sum : join, folder.path().resolve("output-" + i), table, table);
       }
     }
+  }
+
+  /** Writes a table of {@link Stored} rows into this folder. */
+  static Path generate(Path folder, int rows) throws IOException, TaskFailure {
+    Path table = folder.resolve("table");
+    Path count = Files.writeString(folder.resolve("count"), String.valueOf(rows));
+    run(job -> job.mapper(Generate.class).mapOnly(), table, count);
+    return table;
   }
 
   private static void run(Job job, Path output, Path... inputs) throws IOException, TaskFailure {

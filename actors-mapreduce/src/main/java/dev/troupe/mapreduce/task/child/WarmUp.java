@@ -21,9 +21,10 @@ public final class WarmUp {
 
   private WarmUp() {}
 
-  /** Loads the classes of jobs on Parquet, for the archive. */
+  /** Loads the classes of jobs and pipelines on Parquet, for the archive. */
   public static void tables() throws IOException, TaskFailure {
     TableRehearsal.run(1, 1_000, () -> true);
+    PipelineRehearsal.loadClasses(() -> true);
   }
 
   /** Runs a job that is too small to mislead the JIT compiler about the job that follows. */

@@ -239,7 +239,8 @@ class WarmChildrenTest {
     start(LONG);
     Path parent = folder.resolve("children");
     Children children = new Children(parent, new ChildCommand(List.of()), LONG, LONG);
-    ChildOrder order = ChildOrder.toRehearse(new EngineSettings(1 << 20, 2, false), false);
+    ChildOrder order =
+        ChildOrder.toRehearse(new EngineSettings(1 << 20, 2, false), ChildOrder.Work.TEXT);
     ChildProcess busy = children.take(Optional.of("job"), 32);
     try {
       children.endJob("another");
