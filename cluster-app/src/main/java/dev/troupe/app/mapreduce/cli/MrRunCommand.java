@@ -1,7 +1,7 @@
 package dev.troupe.app.mapreduce.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.JobRequest;
 import dev.troupe.app.mapreduce.JobSource;
