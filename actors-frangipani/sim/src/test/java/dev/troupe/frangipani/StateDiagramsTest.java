@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,8 +68,9 @@ class StateDiagramsTest {
     Set<String> drawnForServer = StateDiagram.arrows(README, "The lock server");
     Set<String> drawnForLeases = StateDiagram.arrows(README, "A lease at a workstation");
     Set<String> drawnForLocks = StateDiagram.arrows(README, "A lock at a clerk");
-    // Only a few seeds, such as 30, have a grant that ends a revoke.
-    for (long seed = 30; seed <= 102; seed++) {
+    // Few seeds take the rarest arrows, so those that are known to do so come first.
+    LongStream seeds = LongStream.concat(LongStream.of(48, 42), LongStream.rangeClosed(30, 102));
+    for (long seed : seeds.distinct().toArray()) {
       FrangipaniSimulationTest.SIMULATION.run(seed);
       if (ofServer.containsAll(drawnForServer)
           && ofLocks.containsAll(drawnForLocks)

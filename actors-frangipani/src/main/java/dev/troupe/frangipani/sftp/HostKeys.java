@@ -99,12 +99,16 @@ final class HostKeys implements KeyPairProvider {
   }
 
   static String generate() {
+    return generate(3072);
+  }
+
+  static String generate(int rsaBits) {
     try {
       return HostKeyFiles.text(
           List.of(
               KeyUtils.generateKeyPair(SSH_ED25519, 256),
               KeyUtils.generateKeyPair(ECDSA_SHA2_NISTP256, 256),
-              KeyUtils.generateKeyPair(SSH_RSA, 3072)));
+              KeyUtils.generateKeyPair(SSH_RSA, rsaBits)));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot make host keys", e);
     }

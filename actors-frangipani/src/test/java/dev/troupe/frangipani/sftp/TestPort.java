@@ -32,10 +32,10 @@ final class TestPort implements AutoCloseable {
   static final Duration LIMIT = Duration.ofSeconds(60);
 
   /**
-   * Made before any login. The search for RSA's primes takes a random time, and without C2 that can
-   * be longer than {@link #LIMIT} on a busy machine.
+   * Made before any login, and shorter than a server's own. The search for RSA's primes takes a
+   * random time, and without C2 that can be longer than {@link #LIMIT} on a busy machine.
    */
-  private static final String KEYS = HostKeys.generate();
+  private static final String KEYS = HostKeys.generate(2048);
 
   /** All ports of the tests share their keys. */
   static final SharedHostKeys CLUSTER = proposal -> KEYS;
