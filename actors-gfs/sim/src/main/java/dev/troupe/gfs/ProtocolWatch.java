@@ -99,9 +99,12 @@ final class ProtocolWatch {
           && replica.version() >= write.version()
           && replica.intact()
           && write.version() > shortenedIn.getOrDefault(new Holder(node.name(), write.handle()), 0L)
-          && !replica.holds(offset, bytes)
-          // A node that has just crashed may have holes which its journal will fill.
-          && !FoundReplica.replayed(node.files(), write.handle()).holds(offset, bytes)) {
+          && !replica.holds(offset, bytes)) {
+        // A node that has just crashed may have holes which its journal will fill.
+        if (FoundReplica.replayed(node.files(), write.handle()).holds(offset, bytes)) {
+          reach(RareCase.HOLE_THAT_THE_JOURNAL_FILLS);
+          continue;
+        }
         sim.found(
             Rule.ON_ALL_REPLICAS,
             String.format(

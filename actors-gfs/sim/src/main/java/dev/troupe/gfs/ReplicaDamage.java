@@ -133,7 +133,7 @@ final class ReplicaDamage {
     world.sim.schedule(away, victim::restart);
   }
 
-  private void damage(SimNode victim, RandomGenerator random) {
+  void damage(SimNode victim, RandomGenerator random) {
     SimFiles files = victim.files();
     List<Long> handles = FoundReplica.handles(files);
     if (handles.isEmpty()) {
@@ -146,8 +146,11 @@ final class ReplicaDamage {
     byte[] bytes = files.durable(data);
     byte[] sums = files.durable(log);
     boolean whole = bytes != null && sums != null && sums.length > 0;
-    // A deletion that is not durable yet has left nothing to damage.
-    whole &= files.exists(data) && files.exists(log);
+    if (whole && !(files.exists(data) && files.exists(log))) {
+      // A deletion that is not durable yet has left nothing to damage.
+      world.watch.reach(RareCase.DAMAGE_MEETS_A_DELETION);
+      whole = false;
+    }
     FailingFolder folder = world.folder(victim.name());
     // Rot could turn the bit of a bad sector back, and the replica would pass for a good one.
     boolean spoilt = folder.hasBadSector(data) || folder.hasBadSector(log);
@@ -211,8 +214,11 @@ final class ReplicaDamage {
    * tell that from a crash, so this is for a time when the other chunkservers answer.
    */
   void shortenLogs() {
+    shortenLogs(world.sim.node(any(world.servers(), world.sim.random())));
+  }
+
+  void shortenLogs(SimNode victim) {
     RandomGenerator random = world.sim.random();
-    SimNode victim = world.sim.node(any(world.servers(), random));
     victim.crash();
     for (long handle : FoundReplica.handles(victim.files())) {
       if (isOnOneOf(server -> !server.equals(victim.name()) && hasAllDisks(server), handle)) {
@@ -226,8 +232,9 @@ final class ReplicaDamage {
         }
         world.watch.shortened(victim.name(), handle, Math.max(seen, replayed));
         FoundReplica.shortenLog(victim.files(), handle, random.nextInt(1, 4));
-      } else if (isElsewhere(victim, handle)
-          && !isOnOneOf(server -> !server.equals(victim.name()) && disksWork(server), handle)) {
+      } else if (isOnOneOf(server -> !server.equals(victim.name()) && disksWork(server), handle)) {
+        world.watch.reach(RareCase.OTHER_REPLICA_ON_A_DISK_NOT_TAKEN_BACK);
+      } else if (isElsewhere(victim, handle)) {
         world.watch.reach(RareCase.OTHER_REPLICA_ON_A_DEAD_DISK);
       }
     }

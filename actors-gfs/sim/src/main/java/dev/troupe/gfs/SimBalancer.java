@@ -61,7 +61,7 @@ final class SimBalancer {
   }
 
   /** A move within a rack costs no chunk a rack, so none that helps may be left. */
-  private void mustBeEven(
+  void mustBeEven(
       ChunkServerUsage from, ChunkServerUsage to, double mean, Map<Long, Integer> replication) {
     double most = mean * room(from) * (100 + PERCENT) / 100 + SLACK;
     double least = mean * room(to) * (100 - PERCENT) / 100 - SLACK;
@@ -72,15 +72,16 @@ final class SimBalancer {
     Set<Long> movable = new TreeSet<>(FoundReplica.handles(files));
     FoundReplica.handles(world.sim.node(to.node()).files()).forEach(movable::remove);
     Map<Long, List<String>> holders = holders(movable);
-    // With an empty replica nothing was acknowledged, and a move would copy nothing.
-    movable.removeIf(handle -> holders.get(handle).stream().anyMatch(at -> isEmpty(at, handle)));
     for (long handle : movable) {
       int bytes = FoundReplica.of(files, handle).bytes().length;
       double left = (double) (from.usedBytes() - bytes - SLACK) / room(from);
       if (bytes == 0 || left <= (double) (to.usedBytes() + bytes) / room(to)) {
         continue;
       }
-      if (holders.get(handle).size() < replication.getOrDefault(handle, 0)) {
+      if (holders.get(handle).stream().anyMatch(at -> isEmpty(at, handle))) {
+        // Nothing was acknowledged, and a move would copy nothing.
+        world.watch.reach(RareCase.UNMOVED_CHUNK_HAS_AN_EMPTY_REPLICA);
+      } else if (holders.get(handle).size() < replication.getOrDefault(handle, 0)) {
         // Such a chunk is copied, not moved, which Audit.awaitReplicas demands next.
         world.watch.reach(RareCase.UNMOVED_CHUNK_LACKS_A_REPLICA);
       } else {

@@ -1,7 +1,6 @@
 package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.EnumSet;
 import java.util.Set;
@@ -11,7 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs that reach a case in which the judge or GFS once erred. Most of GFS' own are scripted
- * instead, in {@link FoundCasesTest}, and stand in {@code mutants.txt}.
+ * instead, in {@link FoundCasesTest}, and stand in {@code mutants.txt}. {@link JudgeCasesTest}
+ * scripts more of the judge's.
  */
 @Tag("slow")
 class FoundSeedsTest {
@@ -31,22 +31,5 @@ class FoundSeedsTest {
     assertThat(reached)
         .as("the cases of seed %s; if a change has moved its run, find another seed", seed)
         .contains(wanted);
-  }
-
-  /** These runs once misled the judge. They miss that case today, so each needs a better seed. */
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({
-    "a hole that the journal will fill, 6100280, true",
-    "heartbeats that were lost before a check, 11000694, false",
-    "a bad sector in a file that is being deleted, 3700026, false",
-    "another replica on a disk that is not taken back yet, 4700809, false",
-    "a chunk whose only append was interrupted, 4700900, false"
-  })
-  void aSeedThatMissesItsCasePasses(String missed, long seed, boolean withStallsAndHoles) {
-    assertThatCode(
-            () ->
-                new GfsSimulation("run this test again").run(seed, withStallsAndHoles, rare -> {}))
-        .as(missed)
-        .doesNotThrowAnyException();
   }
 }
