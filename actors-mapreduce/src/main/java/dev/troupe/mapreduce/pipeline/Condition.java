@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.pipeline;
 
 import dev.troupe.mapreduce.pipeline.operator.ValueSet;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -24,6 +25,13 @@ public final class Condition<V> {
   /** Equal to one of the values. */
   public static <V extends Comparable<?>> Condition<V> oneOf(Collection<V> values) {
     return new Condition<>(ValueSet.of(values));
+  }
+
+  /** Equal to one of these values. */
+  @SafeVarargs
+  @SuppressWarnings("varargs") // The array is only read.
+  public static <V extends Comparable<?>> Condition<V> oneOf(V... values) {
+    return oneOf(List.of(values));
   }
 
   /** From the least value to the greatest, with both. */

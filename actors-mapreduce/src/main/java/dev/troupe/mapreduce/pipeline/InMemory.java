@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a pipeline on lists, for its unit test. It has the same stages and checks as on a cluster.
+ * Runs a pipeline on lists, for its unit test. It has the stages that it has on a cluster, but
+ * writes no file, so it does not notice a decimal with more digits than its column.
  */
 public final class InMemory {
   private InMemory() {}

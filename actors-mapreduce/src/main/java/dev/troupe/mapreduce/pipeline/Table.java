@@ -54,7 +54,7 @@ public final class Table<T> {
    * Sale::day}, and before any other step than a filter, it also skips folders and row groups.
    */
   public <V> Table<T> where(Fn<T, V> column, Condition<V> condition) {
-    return then(new Where(UserFunction.of(column), condition.values()), node.type());
+    return then(Where.of(UserFunction.of(column), condition.values()), node.type());
   }
 
   /** Makes one row of each. */
@@ -174,7 +174,7 @@ public final class Table<T> {
 
   <R> Table<R> aggregated(GroupKey key, Class<R> result, List<Aggregate<T, ?>> aggregates) {
     List<Aggregator> all = aggregates.stream().map(Aggregate::aggregator).toList();
-    return aggregated(key, all, ResultRow.record(result, key.type(), all, Site.ofCaller()));
+    return aggregated(key, all, ResultRow.record(result, key, all, Site.ofCaller()));
   }
 
   <R> Table<R> aggregated(GroupKey key, List<Aggregator> aggregators, ResultRow row) {

@@ -21,7 +21,10 @@ public record PipelineStage(String pipeline, String name, int number, int count,
   /** The parameter that only a stage has. */
   public static final String NUMBER = "job.stage.number";
 
-  private static final Pattern OUTPUT =
+  /** The parameter with the folder that the last stage's output will become. */
+  public static final String OUTPUT = "job.stage.output";
+
+  private static final Pattern STEP =
       Pattern.compile("/\\.mapreduce/(_temporary-[\\w-]+)/step-\\d+");
 
   private static final Pattern NAME =
@@ -38,7 +41,7 @@ public record PipelineStage(String pipeline, String name, int number, int count,
   }
 
   private static Optional<String> pipelineOf(String outputFolder) {
-    Matcher output = OUTPUT.matcher(outputFolder);
+    Matcher output = STEP.matcher(outputFolder);
     return output.matches() ? Optional.of(output.group(1)) : Optional.empty();
   }
 

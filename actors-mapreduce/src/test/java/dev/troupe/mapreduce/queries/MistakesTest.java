@@ -5,6 +5,7 @@ import static dev.troupe.mapreduce.api.OutputKind.TEXT;
 import static dev.troupe.mapreduce.pipeline.Aggregate.count;
 import static dev.troupe.mapreduce.pipeline.Aggregate.min;
 import static dev.troupe.mapreduce.pipeline.Aggregate.sum;
+import static dev.troupe.mapreduce.pipeline.Condition.is;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,6 +34,20 @@ class MistakesTest {
   record Total(String shop, double units) {}
 
   record Price(String shop, long cents) {}
+
+  record Trip(String from, String to) {
+    Trip {
+      from = from.strip();
+    }
+  }
+
+  record Back(String to, String from, long trips) {}
+
+  record Euros(double price) {
+    Euros {
+      price /= 100;
+    }
+  }
 
   @TempDir Path folder;
 
@@ -85,6 +100,42 @@ class MistakesTest {
         in -> in.lines().fullJoin(in.lines().broadcast(), s -> s, s -> s, (a, b) -> 1).write(CSV),
         "fullJoin",
         "cannot broadcast");
+  }
+
+  @Test
+  void aConditionOfAnotherType() {
+    assertRefused(
+        in -> in.read(Sale.class).where(Sale::units, is("3")).write(CSV),
+        "is(\"3\")",
+        "has the String 3, but the column is of the type Integer");
+    assertRefused(
+        in -> in.read(Sale.class).where(s -> (float) s.units, is(0.1)).write(CSV),
+        "is(0.1)",
+        "has the Double 0.1");
+  }
+
+  @Test
+  void aKeyWhoseComponentsWouldBeSwapped() {
+    assertRefused(
+        in -> in.lines().groupBy(s -> new Trip(s, "")).aggregate(Back.class, count()).write(CSV),
+        "Back.class",
+        "must begin as the key's do: [from, to]");
+  }
+
+  @Test
+  void aRecordThatAShuffleWouldChange() {
+    Pipeline pipeline = in -> in.lines().map(s -> new Euros(250)).distinct().write(CSV);
+    assertThatThrownBy(() -> InMemory.run(pipeline, List.of("")))
+        .hasMessageContainingAll("a shuffle would change", "Euros");
+    Pipeline trims = in -> in.lines().map(s -> new Trip(s, s)).distinct().write(CSV);
+    assertThat(InMemory.run(trims, List.of(" a", "a "))).hasSize(2);
+  }
+
+  @Test
+  void aUnitTestSeesMistakesOfTheOutput() {
+    assertRefused(in -> in.read(Sale.class).write(CSV, "nosuch"), "nosuch", "not [nosuch]");
+    Pipeline nulls = in -> in.lines().map(s -> new Price(null, 1)).write(CSV);
+    assertThatThrownBy(() -> InMemory.run(nulls, List.of(""))).hasMessageContaining("is null");
   }
 
   @Test

@@ -7,9 +7,12 @@ import static dev.troupe.mapreduce.pipeline.Aggregate.custom;
 import static dev.troupe.mapreduce.pipeline.Aggregate.max;
 import static dev.troupe.mapreduce.pipeline.Aggregate.sum;
 import static dev.troupe.mapreduce.pipeline.Condition.above;
+import static dev.troupe.mapreduce.pipeline.Condition.oneOf;
 import static dev.troupe.mapreduce.pipeline.Ordering.ascending;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.pipeline.Aggregate;
 import dev.troupe.mapreduce.pipeline.InMemory;
 import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.task.LocalRunner;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -34,6 +38,10 @@ class OperatorsTest {
   record Price(BigDecimal price) {}
 
   record Small(int n) {}
+
+  record Seen(List<String> words) {}
+
+  record Maybe(Optional<Long> n) {}
 
   record Counted(String word, long count) {}
 
@@ -86,6 +94,59 @@ class OperatorsTest {
                 .write(TEXT);
     assertThat(InMemory.run(widths, List.of(new Small(-7)), List.of(new Whole(-7), new Whole(7))))
         .containsExactly(new Whole(-7));
+  }
+
+  @Test
+  void anIntIsAConditionOnAnyWiderNumber() {
+    Pipeline longs = in -> in.read(Whole.class).where(Whole::n, oneOf(3, 2)).write(TEXT);
+    assertThat(InMemory.run(longs, List.of(new Whole(1), new Whole(2))))
+        .containsExactly(new Whole(2));
+    Pipeline reals = in -> in.read(Real.class).where(Real::x, above(5)).write(TEXT);
+    assertThat(InMemory.run(reals, List.of(new Real(5), new Real(Double.NaN)))).hasSize(1);
+  }
+
+  @Test
+  void oneMethodReferenceServesTwoTypes() {
+    Pipeline texts =
+        in ->
+            in.read(0, Small.class)
+                .map(Object::toString)
+                .union(in.read(1, Whole.class).map(Object::toString))
+                .write(TEXT);
+    assertThat(InMemory.run(texts, List.of(new Small(1)), List.of(new Whole(2))))
+        .containsExactly("Small[n=1]", "Whole[n=2]");
+  }
+
+  private static Seen add(Seen seen, List<String> words) {
+    seen.words.addAll(words);
+    return seen;
+  }
+
+  @Test
+  void aStatesListsCanBeChanged() {
+    Aggregate<String, Seen> all =
+        custom(
+            new Seen(List.of()),
+            (seen, word) -> add(seen, List.of(word)),
+            (seen, more) -> add(seen, more.words),
+            seen -> seen);
+    assertThat(InMemory.run(in -> in.lines().aggregate(all).write(TEXT), List.of("b", "a")))
+        .containsExactly(new Seen(List.of("b", "a")));
+  }
+
+  @Test
+  void aMissingValueIsLastWithinARecordToo() {
+    List<Maybe> rows = List.of(new Maybe(Optional.empty()), new Maybe(Optional.of(1L)));
+    Pipeline sorts = in -> in.read(Maybe.class).sort(ascending(row -> row)).write(TEXT);
+    assertThat(InMemory.run(sorts, rows)).containsExactly(rows.get(1), rows.get(0));
+  }
+
+  @Test
+  void aResultWithoutAnyTaskStillHasItsColumns(@TempDir Path folder) throws Exception {
+    Files.writeString(Files.createDirectories(folder.resolve("in/n=1")).resolve("a.csv"), "x\n1\n");
+    Pipeline none = in -> in.read(Whole.class).where(Whole::n, above(1)).write(OutputKind.CSV);
+    LocalRunner.run(none, List.of(folder + "/in"), folder + "/out", Map.of());
+    assertThat(Outputs.lines(folder.resolve("out"))).containsExactly("n");
   }
 
   @Test

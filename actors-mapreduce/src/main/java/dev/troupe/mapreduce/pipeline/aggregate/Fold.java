@@ -5,6 +5,13 @@ import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
+import dev.troupe.mapreduce.task.type.RecordAccess;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,6 +26,7 @@ public final class Fold extends Aggregator {
   private static final int HEAP_PER_BYTE = 8;
 
   private final RowType type;
+  private final boolean hasCollections;
   private final byte[] empty;
   private final UserFunction accumulate;
   private final UserFunction combine;
@@ -31,6 +39,7 @@ public final class Fold extends Aggregator {
       UserFunction combine,
       UserFunction finish) {
     this.type = type;
+    hasCollections = type.hasCollections();
     this.empty = empty;
     this.accumulate = accumulate;
     this.combine = combine;
@@ -75,11 +84,35 @@ public final class Fold extends Aggregator {
     };
   }
 
+  private Object read(Codec<Object> states, ByteSource in) {
+    Object state = states.readPart(in);
+    return hasCollections ? modifiable(state) : state;
+  }
+
+  /** A codec's lists and maps cannot be changed, but the user's functions may add to a state. */
+  private static Object modifiable(Object value) {
+    if (value instanceof List<?> list) {
+      return new ArrayList<>(list.stream().map(Fold::modifiable).toList());
+    } else if (value instanceof Map<?, ?> map) {
+      Map<Object, Object> copy = new TreeMap<>();
+      map.forEach((key, own) -> copy.put(key, modifiable(own)));
+      return copy;
+    } else if (value instanceof Optional<?> optional) {
+      return optional.map(Fold::modifiable);
+    } else if (value instanceof Record) {
+      RecordAccess access = RecordAccess.of(value.getClass());
+      Object[] components = new Object[access.size()];
+      Arrays.setAll(components, i -> modifiable(access.get(value, i)));
+      return access.make(components);
+    }
+    return value;
+  }
+
   private abstract class State implements Accumulator {
     Object state;
 
     State(Codec<Object> states) {
-      state = states.readPart(new ByteSource(empty));
+      state = read(states, new ByteSource(empty));
     }
 
     void take(UserFunction function, Object argument) {
@@ -130,7 +163,7 @@ public final class Fold extends Aggregator {
 
     @Override
     public void merge(ByteSource in) {
-      take(combine, states.readPart(in));
+      take(combine, read(states, in));
     }
   }
 

@@ -1,15 +1,18 @@
 package dev.troupe.mapreduce.pipeline.aggregate;
 
 import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.pipeline.operator.GroupKey;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.type.RecordAccess;
 import java.io.Serializable;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Makes a group's row of its key and its aggregates. */
@@ -33,7 +36,9 @@ public sealed interface ResultRow extends Serializable {
   }
 
   /** A record takes them all; throws the user's mistake if its components do not fit. */
-  static ResultRow record(Class<?> record, RowType key, List<Aggregator> aggregators, Site site) {
+  static ResultRow record(
+      Class<?> record, GroupKey group, List<Aggregator> aggregators, Site site) {
+    RowType key = group.type();
     RowType type = RowType.of(record);
     List<RowType> declared = type.components();
     boolean spread = key.raw().isRecord() && !(!declared.isEmpty() && declared.get(0).equals(key));
@@ -49,7 +54,23 @@ public sealed interface ResultRow extends Serializable {
           "%s has components of the types %s, but the key and the aggregates are %s"
               .formatted(type, declared, given));
     }
+    List<String> ofGroup =
+        spread
+            ? names(key.raw())
+            : Stream.ofNullable(group.function()).map(UserFunction::component).toList();
+    for (int i = 0; i < ofGroup.size(); i++) {
+      int place = ofGroup.get(i) == null ? -1 : names(record).indexOf(ofGroup.get(i));
+      if (place >= 0 && place != i) {
+        throw site.mistake(
+            "%s is filled in order, so its components must begin as the key's do: %s"
+                .formatted(type, ofGroup));
+      }
+    }
     return new AsRecord(type, ofKey, spread);
+  }
+
+  private static List<String> names(Class<?> record) {
+    return Stream.of(record.getRecordComponents()).map(RecordComponent::getName).toList();
   }
 
   /** A lambda's generic result has lost its arguments, so only its class is compared. */

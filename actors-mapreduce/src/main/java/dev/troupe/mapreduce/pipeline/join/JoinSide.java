@@ -31,9 +31,6 @@ public record JoinSide(RowType rows, UserFunction key) implements Serializable {
     if (type.isOptional()) {
       return parts(type.element());
     } else if (type.raw().isRecord()) {
-      if (!type.arguments().isEmpty()) {
-        throw key.site().mistake("a join's key cannot be the generic record " + type);
-      }
       return type.components().stream().flatMap(this::parts);
     }
     return type.raw() == Nothing.class

@@ -1,8 +1,10 @@
 package dev.troupe.mapreduce.pipeline.operator;
 
+import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codec;
+import dev.troupe.mapreduce.task.type.RecordAccess;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
@@ -22,18 +24,31 @@ public record SortKey(List<Part> parts) implements Serializable {
   public record Part(UserFunction value, boolean descending) implements Serializable {
     private BiConsumer<Object, ByteSink> writer() {
       Function<Object, Object> code = value.as();
-      boolean optional = value.result().isOptional();
-      Codec<Object> codec = (optional ? value.result().element() : value.result()).keyCodec();
-      return (row, out) -> {
-        Object own = value.nonNull(code.apply(row));
-        if (optional) {
-          own = ((Optional<?>) own).orElse(null);
-          out.put(own == null ? 2 : 1);
-        }
+      BiConsumer<Object, ByteSink> ofValue = writer(value.result());
+      return (row, out) -> ofValue.accept(code.apply(row), out);
+    }
+
+    private BiConsumer<Object, ByteSink> writer(RowType type) {
+      if (type.isOptional()) {
+        BiConsumer<Object, ByteSink> element = writer(type.element());
+        return (own, out) -> {
+          Optional<?> optional = (Optional<?>) value.nonNull(own);
+          out.put(optional.isPresent() ? 1 : 2);
+          optional.ifPresent(present -> element.accept(present, out));
+        };
+      } else if (type.raw().isRecord()) {
+        RecordAccess access = RecordAccess.of(type.raw());
+        var components = type.components().stream().map(this::writer).toList();
+        return (own, out) -> {
+          for (int i = 0; i < components.size(); i++) {
+            components.get(i).accept(access.get(value.nonNull(own), i), out);
+          }
+        };
+      }
+      Codec<Object> codec = type.keyCodec();
+      return (own, out) -> {
         int from = out.length();
-        if (own != null) {
-          codec.writePart(own, out);
-        }
+        codec.writePart(value.nonNull(own), out);
         // No part's bytes begin another's, so their complements have the opposite order.
         for (int i = from; descending && i < out.length(); i++) {
           out.array()[i] = (byte) ~out.array()[i];

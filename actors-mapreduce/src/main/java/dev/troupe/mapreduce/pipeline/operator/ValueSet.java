@@ -6,16 +6,20 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The values that a declared filter lets through. */
 @InternalApi
 public sealed interface ValueSet extends Serializable {
 
-  /** The set of just these values. */
+  /** The set of just these values, which is ready once {@link #map} has given them one type. */
   static ValueSet of(Collection<?> values) {
-    return new Listed(List.<Object>copyOf(values).stream().sorted(RowFilter::compare).toList());
+    return new Listed(List.copyOf(values));
   }
+
+  /** The set with each of its values, or of its ends, converted. */
+  ValueSet map(UnaryOperator<Object> convert);
 
   /** Whether it has the value. */
   boolean contains(Object value);
@@ -27,6 +31,15 @@ public sealed interface ValueSet extends Serializable {
   @InternalApi
   record Range(Object least, boolean withLeast, Object greatest, boolean withGreatest)
       implements ValueSet {
+    @Override
+    public ValueSet map(UnaryOperator<Object> convert) {
+      return new Range(
+          least == null ? null : convert.apply(least),
+          withLeast,
+          greatest == null ? null : convert.apply(greatest),
+          withGreatest);
+    }
+
     @Override
     public boolean contains(Object value) {
       return (least == null || RowFilter.compare(value, least) >= (withLeast ? 0 : 1))
@@ -44,6 +57,11 @@ public sealed interface ValueSet extends Serializable {
   record Listed(List<Object> values) implements ValueSet {
     /** Each task is told the ranges, so neighbours share one where there are more values. */
     private static final int MOST_RANGES = 100;
+
+    @Override
+    public ValueSet map(UnaryOperator<Object> convert) {
+      return new Listed(values.stream().map(convert).sorted(RowFilter::compare).toList());
+    }
 
     @Override
     public boolean contains(Object value) {

@@ -5,11 +5,14 @@ import dev.troupe.mapreduce.pipeline.operator.RowBlocks;
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.operator.Task;
+import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Flow;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.task.TemporaryFolder;
+import dev.troupe.mapreduce.task.type.Codec;
+import dev.troupe.mapreduce.task.type.Codecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -37,6 +40,7 @@ public final class ListRun implements Task {
   private final List<List<Pair>> outputs = new ArrayList<>();
   private final List<Object> result = new ArrayList<>();
   private List<Pair> emitted;
+  private Codec<Object> resultCodec;
 
   private ListRun(List<List<?>> inputs, Parameters parameters, Path scratch) {
     this.inputs = inputs;
@@ -47,6 +51,7 @@ public final class ListRun implements Task {
   /** The rows of the result. The plan is serialized first, as it would be for a cluster. */
   public static List<Object> run(
       Plan plan, List<List<?>> inputs, Parameters parameters, ClassLoader loader) {
+    StageJob.checkOutput(plan, parameters);
     try (TemporaryFolder scratch = TemporaryFolder.named("troupe-pipeline-")) {
       ListRun run = new ListRun(inputs, parameters, scratch.path());
       Plan.of(plan.toBytes(), loader).stages().forEach(run::run);
@@ -57,6 +62,9 @@ public final class ListRun implements Task {
   }
 
   private void run(Stage stage) {
+    if (stage.end() instanceof Destination.Result end) {
+      resultCodec = Codecs.of(end.rows().reflected());
+    }
     emitted = new ArrayList<>();
     stage.feeds().forEach(this::map);
     if (stage.shuffle() != null) {
@@ -115,6 +123,7 @@ public final class ListRun implements Task {
 
   @Override
   public void write(Object row) {
+    resultCodec.write(row, newSink()); // fails for a null, as a file's writer does
     result.add(row);
   }
 

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
+import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Flow;
 import dev.troupe.mapreduce.pipeline.plan.Node;
@@ -51,15 +52,17 @@ public final class PipelineRun {
 
   private Steps.Step run() throws InterruptedException {
     byte[] bytes = plan.toBytes();
-    checkResult();
+    StageJob.checkOutput(plan, chain.parameters());
     plan.sources().forEach(this::check);
     String path = chain.save(bytes);
     Steps.Step last = null;
     for (Stage stage : plan.stages()) {
       checkBroadcasts(stage);
       long begun = System.nanoTime();
-      StageJob job = new StageJob(plan, stage, path, done, isSmallSort(stage));
-      last = chain.runWith(job, inputs(stage), job.inherited(chain.parameters()));
+      last = run(stage, path, isSmallSort(stage));
+      if (lacksItsFile(stage, last)) {
+        last = run(stage, path, true);
+      }
       done.put(stage.number(), last);
       count(stage, last, Duration.ofNanos(System.nanoTime() - begun));
       deleteUnneeded(stage);
@@ -67,15 +70,17 @@ public final class PipelineRun {
     return chain.summarized(last, plan.name(), summary);
   }
 
-  /** The last job would find a wrong parameter or folder column only after all others have run. */
-  private void checkResult() {
-    Stage last = plan.stages().get(plan.stages().size() - 1);
-    Destination.Result result = (Destination.Result) last.end();
-    try {
-      StageJob.checkOutput(result, chain.backend().output(), chain.parameters());
-    } catch (InvalidJobException | IllegalArgumentException e) {
-      throw result.site().mistake(e.getMessage(), e);
-    }
+  private Steps.Step run(Stage stage, String path, boolean single) throws InterruptedException {
+    StageJob job = new StageJob(plan, stage, path, done, single);
+    return chain.runWith(
+        job, inputs(stage), job.inherited(chain.parameters(), chain.backend().output()));
+  }
+
+  /** A stage that only maps has no task if it skips all files. A reduce task writes the columns. */
+  private boolean lacksItsFile(Stage stage, Steps.Step step) {
+    return stage.shuffle() == null
+        && !step.counters().containsKey(StageJob.ROWS_IN)
+        && ((Destination.Result) stage.end()).foldersBy().isEmpty();
   }
 
   private void check(Node.Source source) {
@@ -108,6 +113,9 @@ public final class PipelineRun {
   }
 
   private boolean isSmallSort(Stage stage) {
+    if (stage.shuffle() == null || stage.shuffle().partitioning() != Shuffle.Partitioning.RANGE) {
+      return false;
+    }
     long bytes = 0;
     for (Stage.Feed feed : stage.feeds()) {
       if (!(feed.origin() instanceof Stage.Earlier earlier)) {

@@ -42,11 +42,11 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param path of the serialized plan
  * @param done the earlier stages, by their numbers
- * @param small whether one task is enough for its input, if it sorts
+ * @param single whether it gets one reduce task, though its plan asks for ranges or for none
  */
 @InternalApi
 public record StageJob(
-    Plan plan, Stage stage, String path, Map<Integer, Steps.Step> done, boolean small)
+    Plan plan, Stage stage, String path, Map<Integer, Steps.Step> done, boolean single)
     implements Job {
 
   /** The counter of the rows that a stage has read. */
@@ -74,16 +74,22 @@ public record StageJob(
     return (parameters.get("job.heap-megabytes", 256) << 20) / 4;
   }
 
-  /** Throws what a job with this output would throw when it is described. */
-  static void checkOutput(Destination.Result result, String folder, Parameters parameters) {
+  /** Finds a wrong parameter or folder column now, and not after all other stages have run. */
+  static void checkOutput(Plan plan, Parameters parameters) {
+    Destination.Result result =
+        (Destination.Result) plan.stages().get(plan.stages().size() - 1).end();
     if (parameters.get(REDUCERS, 1) < 1) {
       throw new InvalidJobException("a pipeline needs job.reducers of at least 1");
     }
     Job writer = job -> writeResult(result, job.mapper(StageMapper.class).mapOnly());
-    JobSpec spec =
-        JobBuilder.describe(writer, List.of("/"), folder, parameters.asMap(), Optional.empty());
-    if (OutputKinds.table(spec).isPresent()) {
-      var unused = new OutputColumns(spec, Nothing.class, result.rows().raw());
+    try {
+      JobSpec spec =
+          JobBuilder.describe(writer, List.of("/in"), "/out", parameters.asMap(), Optional.empty());
+      if (OutputKinds.table(spec).isPresent()) {
+        var unused = new OutputColumns(spec, Nothing.class, result.rows().raw());
+      }
+    } catch (InvalidJobException | IllegalArgumentException e) {
+      throw result.site().mistake(e.getMessage(), e);
     }
   }
 
@@ -95,8 +101,9 @@ public record StageJob(
   }
 
   /** The job's parameters: the user's, where they make sense for this stage. */
-  Map<String, String> inherited(Parameters given) {
+  Map<String, String> inherited(Parameters given, String output) {
     Map<String, String> all = new TreeMap<>(given.asMap());
+    all.put(PipelineStage.OUTPUT, output);
     long buckets = BUCKETS_PER_REDUCER * given.get(REDUCERS, USUAL_REDUCERS);
     all.put(BucketJoin.BUCKETS, String.valueOf(Math.min(MOST_BUCKETS, buckets)));
     all.put(BroadcastJoin.LIMIT, String.valueOf(broadcastLimit(given)));
@@ -112,8 +119,10 @@ public record StageJob(
 
   /** Null in a stage that only maps. */
   private Shuffle.Partitioning partitioning() {
-    Shuffle.Partitioning own = stage.shuffle() == null ? null : stage.shuffle().partitioning();
-    return own == Shuffle.Partitioning.RANGE && small ? Shuffle.Partitioning.SINGLE : own;
+    if (single) {
+      return Shuffle.Partitioning.SINGLE;
+    }
+    return stage.shuffle() == null ? null : stage.shuffle().partitioning();
   }
 
   @Override
@@ -137,7 +146,7 @@ public record StageJob(
     } else {
       job.output(OutputKind.PAIRS);
     }
-    if (stage.shuffle() == null) {
+    if (partitioning() == null) {
       // Each map task writes a file of the result, which must not depend on the cluster's size.
       job.mapOnly().parameter(SplitPlan.FIXED, "true");
       return;

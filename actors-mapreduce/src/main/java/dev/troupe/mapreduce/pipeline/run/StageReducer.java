@@ -36,6 +36,9 @@ final class StageReducer<K3, V3> implements Reducer<ShuffleKey, byte[], K3, V3>,
     task = new StageTask((Context<Object, Object>) context, scratch);
     Stage stage = task.stage(loader);
     writesResult = stage.end() instanceof Destination.Result;
+    if (stage.shuffle() == null) { // it only writes the file of an empty result
+      return;
+    }
     flow = stage.after().open(task);
     receiver = stage.shuffle().receiver(flow.input(), task);
   }
@@ -47,6 +50,9 @@ final class StageReducer<K3, V3> implements Reducer<ShuffleKey, byte[], K3, V3>,
 
   @Override
   public void end(Context<K3, V3> context) {
+    if (flow == null) {
+      return;
+    }
     receiver.finish();
     long rows = flow.finish();
     context.count(StageJob.ROWS_OUT, rows);

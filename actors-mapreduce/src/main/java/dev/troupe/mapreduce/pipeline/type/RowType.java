@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.pipeline.type;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.filter.PlainComponents;
 import dev.troupe.mapreduce.task.table.RecordColumns;
 import dev.troupe.mapreduce.task.type.Codec;
 import dev.troupe.mapreduce.task.type.Codecs;
@@ -13,6 +14,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -56,8 +58,19 @@ public record RowType(Class<?> raw, List<RowType> arguments) implements Serializ
   /** The types of a record's components; none for other types. */
   public List<RowType> components() {
     return raw.isRecord()
-        ? Stream.of(raw.getRecordComponents()).map(part -> of(part.getGenericType())).toList()
+        ? Stream.of(raw.getRecordComponents()).map(part -> within(part.getGenericType())).toList()
         : List.of();
+  }
+
+  /** A type in which this one's arguments replace its variables. */
+  private RowType within(Type type) {
+    if (type instanceof ParameterizedType generic) {
+      return new RowType(
+          (Class<?>) generic.getRawType(),
+          Stream.of(generic.getActualTypeArguments()).map(this::within).toList());
+    }
+    int variable = List.<Type>of(raw.getTypeParameters()).indexOf(type);
+    return variable >= 0 && variable < arguments.size() ? arguments.get(variable) : of(type);
   }
 
   /** The type as reflection has it. */
@@ -69,12 +82,18 @@ public record RowType(Class<?> raw, List<RowType> arguments) implements Serializ
 
   /** A codec that keeps values as they are. */
   public Codec<Object> codec() {
-    return Codecs.of(reflected());
+    return guarded(Codecs.of(reflected()));
   }
 
   /** A codec whose bytes are equal and ordered as SQL compares the values. */
   public Codec<Object> keyCodec() {
-    return Codecs.ofTableKey(reflected());
+    return guarded(Codecs.ofTableKey(reflected()));
+  }
+
+  private Codec<Object> guarded(Codec<Object> codec) {
+    return hasPart(part -> part.isRecord() && !PlainComponents.areAllPlain(part))
+        ? new RoundTrip(codec)
+        : codec;
   }
 
   /** Returns this type if its values can become bytes, and else throws the user's mistake. */
@@ -85,7 +104,7 @@ public record RowType(Class<?> raw, List<RowType> arguments) implements Serializ
               .formatted(role, raw.getSimpleName()));
     }
     try {
-      codec();
+      Codecs.of(reflected());
       return this;
     } catch (UnknownTypeException e) {
       throw site.mistake("in " + role + ", " + e.getMessage(), e);
@@ -95,7 +114,7 @@ public record RowType(Class<?> raw, List<RowType> arguments) implements Serializ
   /** Whether its values can become bytes. */
   public boolean hasCodec() {
     try {
-      codec();
+      Codecs.of(reflected());
       return true;
     } catch (UnknownTypeException e) {
       return false;
@@ -114,6 +133,11 @@ public record RowType(Class<?> raw, List<RowType> arguments) implements Serializ
   /** Whether a value can hold a {@code double} or a {@code float}. */
   public boolean rounds() {
     return hasPart(part -> part == Double.class || part == Float.class);
+  }
+
+  /** Whether a value can hold a list or a map. */
+  public boolean hasCollections() {
+    return hasPart(part -> part == List.class || Map.class.isAssignableFrom(part));
   }
 
   /** Whether two values are {@code equals} exactly if their bytes as keys are. */

@@ -6,10 +6,10 @@ import java.io.NotSerializableException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
-import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -37,16 +37,30 @@ public record UserFunction(Object code, RowType result, String component, Site s
     ClassLoader loader = code.getClass().getClassLoader();
     MethodType erased =
         MethodType.fromMethodDescriptorString(lambda.getInstantiatedMethodType(), loader);
-    Method getter = getter(lambda, erased);
-    boolean keepsType = getter != null && getter.getReturnType() == erased.returnType();
+    Method method = referenced(lambda, loader);
+    boolean isAccessor =
+        method != null
+            && method.getDeclaringClass().isRecord()
+            && method.getParameterCount() == 0
+            && erased.parameterList().equals(List.of(method.getDeclaringClass()));
     return new UserFunction(
-        code,
-        RowType.of(keepsType ? getter.getGenericReturnType() : erased.returnType()),
-        getter != null && getter.getDeclaringClass().isRecord() ? getter.getName() : null,
+        isAccessor || isLambda(lambda) ? code : MethodReference.safe(code, lambda, site),
+        result(method, RowType.of(erased.returnType())),
+        isAccessor ? method.getName() : null,
         site);
   }
 
-  private static SerializedLambda lambdaOf(Object code) {
+  private static boolean isLambda(SerializedLambda lambda) {
+    return lambda.getImplMethodName().startsWith("lambda$");
+  }
+
+  /** A method knows its result better than its reference, unless that has type variables. */
+  private static RowType result(Method method, RowType erased) {
+    RowType declared = method == null ? erased : RowType.of(method.getGenericReturnType());
+    return erased.raw().isAssignableFrom(declared.raw()) && declared.hasCodec() ? declared : erased;
+  }
+
+  static SerializedLambda lambdaOf(Object code) {
     try {
       Method replace = code.getClass().getDeclaredMethod("writeReplace");
       replace.setAccessible(true);
@@ -56,16 +70,17 @@ public record UserFunction(Object code, RowType result, String component, Site s
     }
   }
 
-  /** The method of a reference such as {@code Sale::shop}; else null. */
-  private static Method getter(SerializedLambda lambda, MethodType erased) {
-    if (lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeVirtual
-        || lambda.getCapturedArgCount() > 0
-        || erased.parameterCount() != 1) {
+  /** The method of a reference such as {@code Sale::shop}; null for a lambda or a constructor. */
+  private static Method referenced(SerializedLambda lambda, ClassLoader loader) {
+    if (isLambda(lambda)) {
       return null;
     }
     try {
-      return erased.parameterType(0).getDeclaredMethod(lambda.getImplMethodName());
-    } catch (NoSuchMethodException inherited) {
+      MethodType type =
+          MethodType.fromMethodDescriptorString(lambda.getImplMethodSignature(), loader);
+      return MethodReference.load(lambda.getImplClass(), loader)
+          .getDeclaredMethod(lambda.getImplMethodName(), type.parameterArray());
+    } catch (ReflectiveOperationException noMethod) {
       return null;
     }
   }

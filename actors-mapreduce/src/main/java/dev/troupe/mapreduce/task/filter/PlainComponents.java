@@ -12,6 +12,8 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -24,7 +26,8 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Finds in a record's class file whether a component gives back the value that it was given. */
-final class PlainComponents {
+@InternalApi
+public final class PlainComponents {
 
   /** The classes that a filter compares. */
   static final Set<Class<?>> TYPES =
@@ -41,29 +44,45 @@ final class PlainComponents {
           LocalDateTime.class,
           Instant.class);
 
+  private static final ClassValue<Boolean> ALL_PLAIN =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> record) {
+          ClassNode parsed = parse(record);
+          return Stream.of(record.getRecordComponents())
+              .allMatch(component -> keeps(record, parsed, component.getName()));
+        }
+      };
+
   private PlainComponents() {}
 
   static boolean isPlain(Class<?> record, String name) {
-    if (!record.isRecord()) {
-      return false;
-    }
+    return record.isRecord()
+        && Stream.of(record.getRecordComponents())
+            .anyMatch(component -> component.getName().equals(name) && isCompared(component))
+        && keeps(record, parse(record), name);
+  }
+
+  /** Whether all components of the record, of whatever type, give back their values. */
+  public static boolean areAllPlain(Class<?> record) {
+    return ALL_PLAIN.get(record);
+  }
+
+  private static boolean keeps(Class<?> record, ClassNode parsed, String name) {
     StringBuilder constructor = new StringBuilder("(");
     int variable = -1;
     int next = 1;
     for (RecordComponent component : record.getRecordComponents()) {
-      if (component.getName().equals(name) && isCompared(component)) {
+      if (component.getName().equals(name)) {
         variable = next;
       }
       constructor.append(Type.getDescriptor(component.getType()));
       next += Type.getType(component.getType()).getSize();
     }
-    if (variable < 0) {
-      return false;
-    }
     String canonical = constructor.append(")V").toString();
     boolean stores = false;
     boolean returns = false;
-    for (MethodNode method : parse(record).methods) {
+    for (MethodNode method : parsed.methods) {
       if (method.name.equals("<init>") && method.desc.equals(canonical)) {
         stores = storesAsItIs(method.instructions, variable, name);
       } else if (method.name.equals(name) && method.desc.startsWith("()")) {

@@ -18,6 +18,7 @@ import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.LocalRunner;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Column.Kind;
@@ -108,7 +109,9 @@ public final class Convert implements Chain {
 
   /** Where the job's files will be in the end. */
   static String outputFolder(JobSpec job) {
-    return job.parameters().getOrDefault(OUTPUT_FOLDER, job.outputFolder());
+    return job.parameters()
+        .getOrDefault(
+            OUTPUT_FOLDER, job.parameters().getOrDefault(PipelineStage.OUTPUT, job.outputFolder()));
   }
 
   /** Whether the job writes types that no other table has given. */

@@ -83,6 +83,11 @@ public final class RecordAccess {
     }
   }
 
+  /** The number of its components. */
+  public int size() {
+    return accessors.length;
+  }
+
   String name(int component) {
     return accessors[component].getName();
   }
