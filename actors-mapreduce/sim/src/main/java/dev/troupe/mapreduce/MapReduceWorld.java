@@ -155,7 +155,7 @@ final class MapReduceWorld implements AutoCloseable {
     makeOld(node, 0);
   }
 
-  /** The same for the release whose workers report this format. */
+  /** Has the node run the release whose workers report this format. */
   void makeOld(String node, int format) {
     old.put(node, format);
   }

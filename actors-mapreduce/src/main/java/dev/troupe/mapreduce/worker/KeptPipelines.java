@@ -54,7 +54,7 @@ final class KeptPipelines {
     return new Kept(id + "." + Long.toHexString(setup.random().nextLong()), new HashSet<>());
   }
 
-  /** Ends those that the registry no longer names, once none of their jobs is here. */
+  /** Ends the pipelines that the registry does not name, once none of their jobs is here. */
   void endOthers(ReportSeen seen, Set<String> jobsHere) {
     byId.values().forEach(kept -> kept.stages().retainAll(jobsHere));
     end(id -> byId.get(id).stages().isEmpty() && !seen.jobs().contains(id));

@@ -15,6 +15,7 @@ import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.pipeline.Aggregate;
 import dev.troupe.mapreduce.pipeline.InMemory;
 import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.pipeline.Table;
 import dev.troupe.mapreduce.task.LocalRunner;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -38,6 +39,8 @@ class OperatorsTest {
   record Price(BigDecimal price) {}
 
   record Small(int n) {}
+
+  record Box<V>(V value) {}
 
   record Seen(List<String> words) {}
 
@@ -115,6 +118,12 @@ class OperatorsTest {
                 .write(TEXT);
     assertThat(InMemory.run(texts, List.of(new Small(1)), List.of(new Whole(2))))
         .containsExactly("Small[n=1]", "Whole[n=2]");
+    Pipeline boxes =
+        in -> {
+          Table<Integer> lengths = in.lines().map(s -> new Box<>(s.length())).map(Box::value);
+          return lengths.map(n -> new Box<>("#" + n)).map(Box::value).write(TEXT);
+        };
+    assertThat(InMemory.run(boxes, List.of("ab"))).containsExactly("#2");
   }
 
   private static Seen add(Seen seen, List<String> words) {

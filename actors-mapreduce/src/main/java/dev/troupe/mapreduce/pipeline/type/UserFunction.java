@@ -43,8 +43,11 @@ public record UserFunction(Object code, RowType result, String component, Site s
             && method.getDeclaringClass().isRecord()
             && method.getParameterCount() == 0
             && erased.parameterList().equals(List.of(method.getDeclaringClass()));
+    boolean hasOneType =
+        isLambda(lambda)
+            || (isAccessor && method.getDeclaringClass().getTypeParameters().length == 0);
     return new UserFunction(
-        isAccessor || isLambda(lambda) ? code : MethodReference.safe(code, lambda, site),
+        hasOneType ? code : MethodReference.safe(code, lambda, site),
         result(method, RowType.of(erased.returnType())),
         isAccessor ? method.getName() : null,
         site);

@@ -7,7 +7,7 @@ import org.apache.pekko.annotation.InternalApi;
 public interface RowBatch {
   int MOST_ROWS = 512;
 
-  /** The same for all batches. */
+  /** A column's vector, which is one object for all batches. */
   ColumnVector vector(int column);
 
   int size();
