@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.client.Streams;
 import dev.troupe.gfs.disk.LocalReplica;
+import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.objects.ObjectStore;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
@@ -181,6 +182,12 @@ public interface Gfs extends AutoCloseable {
    * @param overwrite whether a file of the new path is replaced; a folder never is
    */
   CompletionStage<Done> rename(String from, String to, boolean overwrite);
+
+  /** Moves a folder's content into another, in one step. */
+  @InternalApi
+  default CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
+    return unsupported("merge");
+  }
 
   /** The chunks of a file with the nodes that hold them, so that work can go where the data is. */
   CompletionStage<List<FileChunk>> locations(String path);

@@ -5,6 +5,8 @@ import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.GivenAnswers;
 import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.master.metadata.WholeCheckpoint;
+import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.FileVersion;
 import dev.troupe.gfs.objects.ListQuery;
@@ -133,6 +135,9 @@ public final class GfsKryo implements KryoModule {
     table.add(70_023, GfsEvent.SnapshotAdvanced.class);
     table.add(70_024, GfsEvent.SnapshotEnded.class);
     table.add(70_025, GfsMessage.Rows.class);
+    table.add(70_026, GfsMessage.Merge.class);
+    table.add(70_027, FolderMerge.class);
+    table.add(70_028, FolderVersion.class);
     table.add(70_040, FileAttributes.class);
     table.add(70_041, ContentSummary.class);
     table.add(70_042, DeletedFile.class);

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.FileVersion;
 import dev.troupe.gfs.objects.ListQuery;
@@ -114,6 +115,13 @@ public sealed interface GfsMessage extends KryoMessage {
   /** Copies a file or tree without its bytes (§3.4). Answer: {@link Done}. */
   @InternalApi
   record Snapshot(Address replyTo, long id, String from, String to) implements NewRequest {}
+
+  /**
+   * Answer: {@link Done}; or {@link Refusal#NOT_EMPTY} if the target is not as expected. No master
+   * of 60466c04 can read it.
+   */
+  @InternalApi
+  record Merge(Address replyTo, long id, FolderMerge merge) implements NewRequest {}
 
   /** The master is at work on a long request: the client asks again, and its time begins anew. */
   @InternalApi

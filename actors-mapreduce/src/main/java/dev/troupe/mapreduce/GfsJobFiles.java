@@ -7,6 +7,8 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -14,6 +16,7 @@ import dev.troupe.mapreduce.scratch.DeletionCheck;
 import dev.troupe.mapreduce.storage.GfsSplits;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.storage.ShortCircuit;
+import dev.troupe.mapreduce.storage.StableWalk;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -110,7 +113,7 @@ public final class GfsJobFiles implements JobFiles {
   @InternalApi
   public CompletionStage<InputListing> listing(List<String> paths) {
     return said(
-        FileWalk.inputs(new GfsTree(gfs), paths)
+        StableWalk.of(new GfsTree(gfs), tree -> FileWalk.inputs(tree, paths))
             .thenCompose(
                 found ->
                     Source.from(found.files())
@@ -455,6 +458,24 @@ public final class GfsJobFiles implements JobFiles {
               }
               return Done.getInstance();
             });
+  }
+
+  @Override
+  @InternalApi
+  public CompletionStage<FolderVersion> version(String folder) {
+    return said(
+        orIfMissing(
+            gfs.stat(folder)
+                .thenCombine(
+                    gfs.contentSummary(folder),
+                    (it, all) -> new FolderVersion(it.modifiedMillis(), all.files(), all.length())),
+            () -> FolderVersion.ABSENT));
+  }
+
+  @Override
+  @InternalApi
+  public CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
+    return said(gfs.merge(merge));
   }
 
   @Override

@@ -54,6 +54,7 @@ public final class GfsTree implements FileTree {
           case PLAIN -> Kind.PLAIN;
           case RECORDS -> Kind.RECORDS;
         };
-    return new Entry(file.path(), kind, file.length(), file.chunkSize(), file.fileId());
+    long modified = kind == Kind.FOLDER ? file.modifiedMillis() : 0;
+    return new Entry(file.path(), kind, file.length(), file.chunkSize(), file.fileId(), modified);
   }
 }

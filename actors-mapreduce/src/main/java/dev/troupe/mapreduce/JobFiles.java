@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.gfs.FileChunk;
+import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -140,6 +142,20 @@ public interface JobFiles {
    * @param overwrite whether a file of that path is replaced; a folder never is
    */
   CompletionStage<Done> move(String from, String to, boolean overwrite);
+
+  /** Tells later whether a folder has changed. */
+  @InternalApi
+  default CompletionStage<FolderVersion> version(String folder) {
+    return CompletableFuture.failedStage(
+        new JobFilesException(true, folder + ": the file system has no write modes", null));
+  }
+
+  /** Moves a folder's content into another, in one step. */
+  @InternalApi
+  default CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
+    return CompletableFuture.failedStage(
+        new JobFilesException(true, merge.to() + ": the file system has no write modes", null));
+  }
 
   /** Makes a folder and those above it: the output of a map-only job that has no input. */
   default CompletionStage<Done> makeFolder(String path) {

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.input.TableInput;
@@ -23,6 +24,12 @@ public final class VersionMark {
   private static final String TABLES =
       "(tables need a newer version of Troupe on the masters' node) ";
 
+  /** Likewise 60466c04 refuses a job that writes to an existing table, or to one with a log. */
+  public static final String MODES_NEED_UPGRADE =
+      "write modes and Delta Lake need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again";
+
+  private static final String MODES = "(" + MODES_NEED_UPGRADE + ") ";
+
   /** Why a cluster refuses a pipeline while its registry, or each worker, is of 60466c04. */
   public static final String PIPELINES_NEED_UPGRADE =
       "pipelines need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again";
@@ -35,6 +42,8 @@ public final class VersionMark {
   static JobSpec addIfNeeded(JobSpec spec) {
     if (PipelineStage.is(spec)) {
       return spec.withOutputFolder(STAGE + spec.outputFolder());
+    } else if (TableWrite.isAskedBy(spec)) {
+      return spec.withOutputFolder(MODES + spec.outputFolder());
     } else if (TableInput.readsOrWritesTable(spec)) {
       return spec.withOutputFolder(TABLES + spec.outputFolder());
     }
@@ -45,11 +54,13 @@ public final class VersionMark {
 
   /** An older registry's refusal of a stage, without its words about a wrong path. */
   static String plainRefusal(String text) {
-    return text.contains(STAGE) ? PIPELINES_NEED_UPGRADE : text;
+    return text.contains(STAGE)
+        ? PIPELINES_NEED_UPGRADE
+        : text.contains(MODES) ? MODES_NEED_UPGRADE : text;
   }
 
   public static JobSpec remove(JobSpec spec) {
-    for (String mark : List.of(STAGE, TABLES)) {
+    for (String mark : List.of(STAGE, MODES, TABLES)) {
       if (spec.outputFolder().startsWith(mark)) {
         return spec.withOutputFolder(spec.outputFolder().substring(mark.length()));
       }

@@ -11,6 +11,8 @@ import dev.troupe.gfs.GfsMessage.DeletedListing;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Purged;
 import dev.troupe.gfs.GfsMessage.SetAttributes;
+import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.net.Address;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,22 @@ abstract class Names implements Gfs {
   @Override
   public CompletionStage<Done> deleteForGood(String path, boolean recursive) {
     return change(path, (self, id) -> new GfsMessage.Delete(self, id, path, recursive, true));
+  }
+
+  @Override
+  public CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
+    return askMaster(merge.to(), (self, id) -> new GfsMessage.Merge(self, id, merge))
+        .thenApply(done -> FolderMerge.Outcome.MERGED)
+        .exceptionallyCompose(
+            failure -> {
+              Refusal why = failure.getCause() instanceof GfsException no ? no.why() : null;
+              if (why == Refusal.NOT_EMPTY) {
+                return CompletableFuture.completedStage(FolderMerge.Outcome.CHANGED);
+              }
+              return why == Refusal.ALREADY_EXISTS
+                  ? CompletableFuture.completedStage(FolderMerge.Outcome.TAKEN)
+                  : CompletableFuture.failedStage(failure);
+            });
   }
 
   @Override

@@ -56,6 +56,7 @@ import dev.troupe.gfs.master.metadata.DeletionRules;
 import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.FileRules;
 import dev.troupe.gfs.master.metadata.GivenAnswers;
+import dev.troupe.gfs.master.metadata.MergeRules;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.NamespacePath;
@@ -273,6 +274,8 @@ public final class Desk {
       return DeletionRules.delete(settings, state, ask);
     } else if (request instanceof Rename ask) {
       return NamespaceRules.rename(state.names(), ask);
+    } else if (request instanceof GfsMessage.Merge ask) {
+      return MergeRules.merge(settings, state, ask, turn.millis());
     } else if (request instanceof Retire ask) {
       return RetirementRules.begin(state.holders(), ask);
     } else if (request instanceof EndRetirement ask) {

@@ -369,9 +369,8 @@ public final class Coordinator
   }
 
   private CompletionStage<Done> moveOutput(JobState state) {
-    String folder = setup.spec().outputFolder();
     return setup.spec().isMapOnly() && setup.splits().isEmpty()
-        ? setup.files().makeFolder(folder)
+        ? commit().commitNothing()
         : commit().commitJob(state.progress.counters());
   }
 

@@ -6,7 +6,6 @@ import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -48,6 +47,6 @@ public record Setup(
   }
 
   int leastWorkerFormat() {
-    return PipelineStage.is(spec) ? JobFormat.PIPELINES : format;
+    return JobFormat.needsNewest(spec) ? JobFormat.PIPELINES : format;
   }
 }

@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import java.io.BufferedInputStream;
@@ -63,9 +62,9 @@ public final class AcceptedJobs {
    */
   static JobAccepted of(
       String job, JobSpec spec, List<Split> splits, long millis, boolean allCurrent) {
-    boolean stage = PipelineStage.is(spec);
+    boolean newest = JobFormat.needsNewest(spec);
     if (allCurrent
-        || stage
+        || newest
         || JobFormat.needsCurrent(spec)
         || splits.size() > MOST_PLAIN_SPLITS
         || bytes(splits) > MOST_PLAIN_BYTES
@@ -74,10 +73,10 @@ public final class AcceptedJobs {
       JobSpec stored = spec.isMapOnly() ? withReducers(spec, NO_REDUCER, 1) : spec;
       return new JobAccepted(
           job,
-          stage ? needingUpgrade(stored) : stored,
+          newest ? needingUpgrade(stored) : stored,
           FOR_OLD_COORDINATORS,
           millis,
-          stage ? JobFormat.PIPELINES : JobFormat.CURRENT,
+          newest ? JobFormat.PIPELINES : JobFormat.CURRENT,
           pack(splits));
     }
     return new JobAccepted(job, InputNotes.notedAsFormer(spec), splits, millis);

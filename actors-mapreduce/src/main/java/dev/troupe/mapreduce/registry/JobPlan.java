@@ -44,15 +44,14 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
     if (mistake.isPresent()) {
       return refused(mistake.get());
     }
-    return files
-        .exists(spec.outputFolder())
-        .thenCompose(
-            there ->
-                there
-                    ? refused("the output folder " + spec.outputFolder() + " exists already")
-                    : jar(spec, files)
-                        .thenCompose(
-                            has -> has ? splits(job, spec, files, limits, workers) : noJar(spec)));
+    return OutputPlan.of(
+        job,
+        spec,
+        files,
+        workers,
+        () ->
+            jar(spec, files)
+                .thenCompose(has -> has ? splits(job, spec, files, limits, workers) : noJar(spec)));
   }
 
   private static Optional<String> mistake(String job, JobSpec spec, Limits limits) {

@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.storage;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.TableCommit;
+import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.files.Batches;
@@ -87,22 +89,54 @@ public record OutputCommit(JobFiles files, String job, JobSpec spec) {
 
   /** Makes the output appear, whole and at once. */
   public CompletionStage<Done> commitJob(Map<String, Long> counters) {
+    return commit(folder -> gather(counters, folder));
+  }
+
+  /** Commits a job that has had no task. */
+  public CompletionStage<Done> commitNothing() {
+    return commit(files::makeFolder);
+  }
+
+  /**
+   * For an existing table, the parts first go to a folder that no late commit of a task reaches. It
+   * is gone once the receipt is there, so the two are looked for in that order.
+   *
+   * @param gather makes a folder with all parts appear
+   */
+  private CompletionStage<Done> commit(Function<String, CompletionStage<Done>> gather) {
+    TableWrite write = TableWrite.of(job, spec);
+    if (write.isNewFolder() || !spec.parameters().containsKey(TableCommit.BEGUN)) {
+      return gather.apply(spec.outputFolder());
+    }
+    String staged = JobPaths.folder(job) + "/staged";
+    String begun = spec.parameters().get(TableCommit.BEGUN);
+    return files
+        .exists(staged)
+        .thenCompose(
+            there -> there ? CompletableFuture.completedStage(true) : files.exists(write.receipt()))
+        .thenCompose(
+            gathered ->
+                gathered
+                    ? CompletableFuture.completedStage(Done.getInstance())
+                    : gather.apply(staged))
+        .thenCompose(ready -> new TableCommit(files, write).commit(begun, staged));
+  }
+
+  private CompletionStage<Done> gather(Map<String, Long> counters, String to) {
     if (EmptyParts.areAll(spec, counters) && !EmptyParts.keepOne(spec)) {
-      return files.makeFolder(spec.outputFolder());
+      return files.makeFolder(to);
     } else if (EmptyParts.areAll(spec, counters)) {
       // A coordinator of 60466c04 has put all parts into the usual folder.
       return files
           .exists(JobPaths.output(job))
-          .thenCompose(
-              usual ->
-                  usual ? moveOutput() : files.move(withoutRows(), spec.outputFolder(), false));
+          .thenCompose(usual -> usual ? moveOutput(to) : files.move(withoutRows(), to, false));
     } else if (!hasFolders()) {
-      return moveOutput();
+      return moveOutput(to);
     }
     return files
         .inputs(List.of(committed()))
         .thenCompose(all -> forEach(all, file -> moveToItsFolder(file.path())))
-        .thenCompose(moved -> moveOutput());
+        .thenCompose(moved -> moveOutput(to));
   }
 
   private CompletionStage<Done> moveToItsFolder(String path) {
@@ -112,8 +146,8 @@ public record OutputCommit(JobFiles files, String job, JobSpec spec) {
         true);
   }
 
-  private CompletionStage<Done> moveOutput() {
-    return files.move(JobPaths.output(job), spec.outputFolder(), false);
+  private CompletionStage<Done> moveOutput(String to) {
+    return files.move(JobPaths.output(job), to, false);
   }
 
   private static <T> CompletionStage<Done> forEach(

@@ -2,11 +2,14 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.TableCommit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +29,18 @@ public final class ChainRun implements Steps {
     JobStatus run(Job job, List<String> inputs, String output, Map<String, String> parameters)
         throws InterruptedException;
 
-    /** Renames a step's folder to the chain's output. */
+    /**
+     * Comes before the first step, and looks at the output.
+     *
+     * @param writer describes the last step, if that is known
+     * @return false if the chain has taken effect before
+     */
+    boolean begin(Optional<JobSpec> writer);
+
+    /** The file that stands for the columns of an output that exists. */
+    Optional<String> newestOutput();
+
+    /** Makes a step's folder the chain's output, or a part of it. */
     void commit(String folder) throws InterruptedException;
 
     void delete(String folder) throws InterruptedException;
@@ -60,11 +74,16 @@ public final class ChainRun implements Steps {
     }
   }
 
+  private static final class Repeated extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
   private final Backend backend;
   private final List<String> inputs;
   private final String folder;
   private final Parameters parameters;
   private final Map<String, JobStatus> kept = new HashMap<>();
+  private boolean begun;
   private int count;
   private long begunMillis;
 
@@ -93,12 +112,34 @@ public final class ChainRun implements Steps {
       result = chain.run(this);
     } catch (StepFailed e) {
       return ofChain(e.status, output);
+    } catch (Repeated e) {
+      return repeated(chain.getClass().getSimpleName(), output);
     } catch (IllegalArgumentException e) {
       throw new InvalidJobException(e.getMessage(), e);
     }
     JobStatus last = statusOf(result);
     backend.commit(result.folder());
     return ofChain(last, output);
+  }
+
+  private static JobStatus repeated(String name, String output) {
+    TaskCount none = new TaskCount(0, 0, 0, 1);
+    SortedMap<String, Long> counters = new TreeMap<>(Map.of(TableCommit.REPEATED, 1L));
+    long now = System.currentTimeMillis();
+    return new JobStatus(
+        name, name, output, JobPhase.DONE, none, none, 0, 0, counters, "", now, now);
+  }
+
+  /** Lets a chain that knows its last step have that checked against the output at once. */
+  public void willWrite(JobSpec writer) {
+    begin(Optional.of(writer));
+  }
+
+  private void begin(Optional<JobSpec> writer) {
+    if (!begun && !backend.begin(writer)) {
+      throw new Repeated();
+    }
+    begun = true;
   }
 
   private JobStatus statusOf(Step step) {
@@ -170,6 +211,7 @@ public final class ChainRun implements Steps {
     if (Thread.interrupted()) {
       throw new InterruptedException("the chain is stopped");
     }
+    begin(Optional.empty());
     String output = folder + "/step-" + ++count;
     JobStatus ended = backend.run(job, List.copyOf(from), output, all);
     if (begunMillis == 0) {

@@ -28,6 +28,7 @@ import dev.troupe.mapreduce.task.output.Target;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.rows.RowReader;
 import dev.troupe.mapreduce.task.sort.SortSettings;
+import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.OutputColumns;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.Codec;
@@ -101,9 +102,14 @@ public final class JobClasses {
     values();
     outputKeys();
     outputValues();
-    if (writesRows()) {
-      var unused = new OutputColumns(job, reducer.get(2), reducer.get(3));
-    }
+    var unused = outputColumns();
+  }
+
+  /** Empty unless the job's classes tell the columns of a table. */
+  Optional<List<Column>> outputColumns() {
+    return writesRows() && !OutputColumns.areFoundLater(job)
+        ? Optional.of(new OutputColumns(job, reducer.get(2), reducer.get(3)).columns())
+        : Optional.empty();
   }
 
   /** A streaming job's programs print their rows as lines. */

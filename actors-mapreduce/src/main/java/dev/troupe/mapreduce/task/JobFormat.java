@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.input.Packing;
@@ -28,6 +29,11 @@ public final class JobFormat {
       "this job needs a newer version of Troupe on the masters' node; submit it again after the upgrade";
 
   private JobFormat() {}
+
+  /** Whether the planned job needs the format {@link #PIPELINES}: 60466c04 would run it wrongly. */
+  public static boolean needsNewest(JobSpec job) {
+    return PipelineStage.is(job) || TableWrite.isAskedBy(job);
+  }
 
   /** Whether a worker of fd3f04f6 would run the job wrongly, or not at all. */
   public static boolean needsCurrent(JobSpec job) {

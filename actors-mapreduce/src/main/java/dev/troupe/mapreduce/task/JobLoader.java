@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.input.Inputs;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -128,9 +129,11 @@ public final class JobLoader implements AutoCloseable {
             LibraryCheck.check(spec, ofJars).ifPresent(warnings);
           }
           warnOfParameters(spec);
-          classes(spec);
+          JobClasses classes = classes(spec);
           MapperInputs.of(spec).forEach(Inputs::check);
-          return spec;
+          return TableWrite.isAskedBy(spec) && !TableWrite.isStep(spec)
+              ? TableWrite.withColumns(spec, classes.outputColumns())
+              : spec;
         });
   }
 

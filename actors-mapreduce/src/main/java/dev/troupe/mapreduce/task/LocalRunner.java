@@ -156,7 +156,8 @@ public final class LocalRunner {
   private static Path newOutput(String folder) {
     Path output = Path.of(NativeText.fileName(folder));
     if (Files.exists(output)) {
-      throw new InvalidJobException("the output " + output + " is there already");
+      throw new InvalidJobException(
+          "the output " + output + " is there already; only a cluster appends and replaces");
     }
     return output;
   }

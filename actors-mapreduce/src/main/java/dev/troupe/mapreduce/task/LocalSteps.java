@@ -92,6 +92,16 @@ record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
   }
 
   @Override
+  public boolean begin(Optional<JobSpec> writer) {
+    return true;
+  }
+
+  @Override
+  public Optional<String> newestOutput() {
+    return Optional.empty();
+  }
+
+  @Override
   public void commit(String step) {
     try {
       folder.moveOut(Path.of(step), target);

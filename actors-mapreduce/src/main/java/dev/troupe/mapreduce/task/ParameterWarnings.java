@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.streaming.HadoopProperties;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class ParameterWarnings {
       input.max-unpacked-bytes input.share-tasks input.ignore-table-log output.types-like
       output.compression csv.header csv.separator
       csv.quote csv.escape csv.skip-lines csv.uneven csv.multiline csv.null input.decimal input.date-format input.timestamp-format input.time-zone
-      output.kind output.folders-by output.timestamps output.times
+      output.mode output.add-columns output.kind output.folders-by output.timestamps output.times
       grep.pattern
       pagerank.iterations pagerank.damping-percent stream.mapper stream.combiner stream.reducer
       stream.max-growth-bytes stream.map.input.ignoreKey stream.non.zero.exit.is.failure
@@ -62,7 +63,7 @@ final class ParameterWarnings {
   /** Set by Troupe itself, or followed by a name of the user's. */
   private static final Pattern OPEN =
       Pattern.compile(
-          "job\\.(file|folder|library|mapper|input|group|join|needs|convert|stage)[.-].*|output\\.type\\..*|stream\\.env\\..*");
+          "job\\.(output|file|folder|library|mapper|input|group|join|needs|convert|stage)[.-].*|output\\.type\\..*|stream\\.env\\..*");
 
   private static final Pattern OUR_GROUP = Pattern.compile("(job|csv|input|output|record)\\..*");
   private static final Pattern RESERVED =
@@ -84,6 +85,10 @@ final class ParameterWarnings {
                   + meant.map("; did you mean %s?"::formatted).orElse(""));
         }
       }
+    }
+    String mode = job.parameters().getOrDefault(WriteMode.PARAMETER, WriteMode.FAIL.word());
+    if (WriteMode.named(mode).isEmpty()) {
+      warnings.add("Troupe ignores " + WriteMode.PARAMETER + ": " + WriteMode.unknown(mode));
     }
     return warnings;
   }

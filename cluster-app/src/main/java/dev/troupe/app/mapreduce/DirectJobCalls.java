@@ -1,5 +1,7 @@
 package dev.troupe.app.mapreduce;
 
+import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFiles.InputFile;
 import dev.troupe.mapreduce.JobStatus;
@@ -114,5 +116,25 @@ record DirectJobCalls(Supplier<MapReduceClient> jobs, JobFiles files, Path folde
     } catch (IOException | ExecutionException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  @Override
+  public CompletionStage<FolderVersion> version(String folder) {
+    return files.version(folder);
+  }
+
+  @Override
+  public CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
+    return files.merge(merge);
+  }
+
+  @Override
+  public CompletionStage<Done> makeFolder(String path) {
+    return files.makeFolder(path);
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(Split bytes) {
+    return files.read(bytes);
   }
 }

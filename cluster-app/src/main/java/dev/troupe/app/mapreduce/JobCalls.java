@@ -1,5 +1,7 @@
 package dev.troupe.app.mapreduce;
 
+import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.JobFiles.InputFile;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -43,4 +45,12 @@ interface JobCalls extends JobSubmission.Registry {
   CompletionStage<Done> move(String from, String to, boolean overwrite);
 
   CompletionStage<Done> delete(String path);
+
+  CompletionStage<FolderVersion> version(String folder);
+
+  CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge);
+
+  CompletionStage<Done> makeFolder(String path);
+
+  CompletionStage<byte[]> read(Split bytes);
 }

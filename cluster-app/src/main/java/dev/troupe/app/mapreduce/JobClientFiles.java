@@ -3,6 +3,8 @@ package dev.troupe.app.mapreduce;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.gfs.FileChunk;
+import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
@@ -117,5 +119,25 @@ record JobClientFiles(JobClient client) implements JobFiles {
   @Override
   public CompletionStage<List<String>> names(String folder) {
     return client.calls().names(folder);
+  }
+
+  @Override
+  public CompletionStage<FolderVersion> version(String folder) {
+    return client.calls().version(folder);
+  }
+
+  @Override
+  public CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
+    return client.calls().merge(merge);
+  }
+
+  @Override
+  public CompletionStage<Done> makeFolder(String path) {
+    return client.calls().makeFolder(path);
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(Split bytes) {
+    return bytes.length() <= JobCalls.MOST_BYTES ? client.calls().read(bytes) : lane().read(bytes);
   }
 }

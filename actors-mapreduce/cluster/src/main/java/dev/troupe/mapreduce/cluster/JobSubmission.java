@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.ChainOutput;
 import dev.troupe.mapreduce.leftover.FolderLease;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
@@ -109,16 +110,16 @@ public record JobSubmission(
     String target = output.replaceAll("(?<=.)/+$", "");
     if (!target.startsWith("/")) {
       throw new InvalidJobException("the output must be the path of a folder, not " + output);
-    } else if (await(files.exists(target))) {
-      throw new InvalidJobException("the output folder " + target + " exists already");
     }
     String name = chain.getClass().getName();
     // Tasks know a chain's step by this prefix.
     String folder = JobPaths.folder("_temporary-" + JobPreparation.newId(name));
+    ChainOutput table = new ChainOutput(files, folder, target, inputs, parameters);
+    table.checkFree();
     FolderLease lease = FolderLease.hold(files, folder, FolderLease.RENEWAL);
     try (lease) {
       attachments.upload(files, folder);
-      ChainRun run = new ChainRun(new OnCluster(folder, target, watch), inputs, folder, parameters);
+      ChainRun run = new ChainRun(new OnCluster(folder, table, watch), inputs, folder, parameters);
       return loader.call(name, () -> run.toEnd(chain, target));
     } finally {
       cleanUp(files.delete(folder), "delete " + folder);
@@ -127,12 +128,12 @@ public record JobSubmission(
 
   private final class OnCluster implements ChainRun.Backend {
     private final String folder;
-    private final String target;
+    private final ChainOutput table;
     private final Watch watch;
 
-    OnCluster(String folder, String target, Watch watch) {
+    OnCluster(String folder, ChainOutput table, Watch watch) {
       this.folder = folder;
-      this.target = target;
+      this.table = table;
       this.watch = watch;
     }
 
@@ -141,6 +142,7 @@ public record JobSubmission(
         Job job, List<String> inputs, String output, Map<String, String> parameters)
         throws InterruptedException {
       JobSpec spec = withBounds(describe(job, inputs, output, parameters, folder));
+      table.check(spec);
       String id =
           JobPreparation.newId(
               PipelineStage.is(spec) ? spec.name().split(":", 2)[0] : job.getClass().getName());
@@ -162,7 +164,7 @@ public record JobSubmission(
 
     @Override
     public String output() {
-      return target;
+      return table.path();
     }
 
     @Override
@@ -181,8 +183,18 @@ public record JobSubmission(
     }
 
     @Override
+    public boolean begin(Optional<JobSpec> writer) {
+      return table.begin(writer);
+    }
+
+    @Override
+    public Optional<String> newestOutput() {
+      return table.newestFile();
+    }
+
+    @Override
     public void commit(String step) {
-      await(files.move(step, target, false));
+      table.commit(step);
     }
 
     @Override

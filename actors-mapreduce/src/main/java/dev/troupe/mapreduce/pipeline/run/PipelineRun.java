@@ -52,7 +52,7 @@ public final class PipelineRun {
 
   private Steps.Step run() throws InterruptedException {
     byte[] bytes = plan.toBytes();
-    StageJob.checkOutput(plan, chain.parameters());
+    chain.willWrite(StageJob.writer(plan, chain.parameters()));
     plan.sources().forEach(this::check);
     String path = chain.save(bytes);
     Steps.Step last = null;

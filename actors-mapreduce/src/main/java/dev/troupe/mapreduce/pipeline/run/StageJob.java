@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Partitioner;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
 import dev.troupe.mapreduce.pipeline.join.BucketJoin;
@@ -74,8 +75,11 @@ public record StageJob(
     return (parameters.get("job.heap-megabytes", 256) << 20) / 4;
   }
 
-  /** Finds a wrong parameter or folder column now, and not after all other stages have run. */
-  static void checkOutput(Plan plan, Parameters parameters) {
+  /**
+   * Describes how the last stage writes. So a wrong parameter or column is found now, and not after
+   * all other stages have run.
+   */
+  static JobSpec writer(Plan plan, Parameters parameters) {
     Destination.Result result =
         (Destination.Result) plan.stages().get(plan.stages().size() - 1).end();
     if (parameters.get(REDUCERS, 1) < 1) {
@@ -85,9 +89,10 @@ public record StageJob(
     try {
       JobSpec spec =
           JobBuilder.describe(writer, List.of("/in"), "/out", parameters.asMap(), Optional.empty());
-      if (OutputKinds.table(spec).isPresent()) {
-        var unused = new OutputColumns(spec, Nothing.class, result.rows().raw());
-      }
+      return TableWrite.withColumns(
+          spec,
+          OutputKinds.table(spec)
+              .map(kind -> new OutputColumns(spec, Nothing.class, result.rows().raw()).columns()));
     } catch (InvalidJobException | IllegalArgumentException e) {
       throw result.site().mistake(e.getMessage(), e);
     }

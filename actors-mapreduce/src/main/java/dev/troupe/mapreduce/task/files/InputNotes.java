@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.files;
 
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.task.Counters;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,13 @@ public final class InputNotes {
     return job.withParameters(parameters);
   }
 
+  /** The job with the note that it has nothing to do. */
+  public static JobSpec notedAsRepeat(JobSpec job) {
+    Map<String, String> parameters = new TreeMap<>(job.parameters());
+    parameters.put(PREFIX + TableCommit.REPEATED, "1");
+    return job.withParameters(parameters);
+  }
+
   /** The tasks' counters together with the job's notes. */
   public static SortedMap<String, Long> counters(JobSpec job, SortedMap<String, Long> ofTasks) {
     SortedMap<String, Long> all = new TreeMap<>(ofTasks);
@@ -81,12 +89,16 @@ public final class InputNotes {
             note ->
                 note.getKey().startsWith(EMPTY)
                     || note.getKey().equals(Counters.HIDDEN_FILES)
+                    || note.getKey().equals(TableCommit.REPEATED)
                     || note.getKey().equals(FORMER))
         .map(note -> line(note.getKey(), note.getValue()))
         .toList();
   }
 
   private static String line(String counter, long count) {
+    if (counter.equals(TableCommit.REPEATED)) {
+      return "this run has taken effect before, so it writes nothing; a new --key would write again";
+    }
     if (counter.equals(FORMER)) {
       return "warning: a worker is not upgraded yet, so this job keeps the old rules: a CR alone ends no line, and a mark ends a word";
     }

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.output;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Convert;
@@ -31,6 +32,6 @@ public final class EmptyParts {
 
   /** Whether an output without rows keeps its first part, to show its columns. */
   public static boolean keepOne(JobSpec job) {
-    return !OtherDays.areBeside(job);
+    return !OtherDays.areBeside(job) && !WriteMode.of(job.parameters()).keepsRows();
   }
 }

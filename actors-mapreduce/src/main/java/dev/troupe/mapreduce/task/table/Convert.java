@@ -14,6 +14,8 @@ import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
@@ -76,7 +78,21 @@ public final class Convert implements Chain {
                 "job.reducers",
                 "1"));
     Map<String, String> copying = new HashMap<>(Map.of(OUTPUT_FOLDER, chain.backend().output()));
+    WriteMode mode = WriteMode.of(chain.parameters().asMap());
+    Optional<String> newest =
+        mode == WriteMode.FAIL ? Optional.empty() : chain.backend().newestOutput();
+    newest
+        .flatMap(file -> foldersLike(file, chain, mode))
+        .ifPresent(by -> copying.put(TableParameters.FOLDERS, by));
+    chain.willWrite(writer(chain, copying));
     Optional<String> model = model(chain, kind);
+    if (mode.keepsRows()
+        && kind == OutputKind.PARQUET
+        && !chain.parameters().asMap().containsKey(LIKE)
+        && newest.isPresent()) {
+      model = newest;
+      finding.put(LIKE, newest.get());
+    }
     if (model.isPresent()) {
       Steps.Step types = steps.run(new DeclaredColumns(), List.of(model.get()), finding);
       finding.put(SideFiles.PREFIX + MODEL_COLUMNS, result(types));
@@ -88,6 +104,24 @@ public final class Convert implements Chain {
     Steps.Step columns = steps.run(new FindColumns(), steps.inputs(), finding);
     copying.put(SideFiles.PREFIX + COLUMNS, result(columns));
     return steps.run(new Copy(), steps.inputs(), copying);
+  }
+
+  private static JobSpec writer(ChainRun chain, Map<String, String> own) {
+    Map<String, String> all = new HashMap<>(chain.parameters().asMap());
+    all.putAll(own);
+    return JobBuilder.describe(
+        new Copy(), chain.inputs(), chain.backend().output(), all, Optional.empty());
+  }
+
+  /** A table that stays, or is merely rewritten, keeps its folders unless the user names others. */
+  private static Optional<String> foldersLike(String file, ChainRun chain, WriteMode mode) {
+    String table = chain.backend().output();
+    boolean inherits =
+        !chain.parameters().asMap().containsKey(TableParameters.FOLDERS)
+            && (mode.keepsRows() || TableWrite.isAmong(table, chain.inputs()));
+    return inherits
+        ? Optional.of(String.join(",", FolderColumns.of(file.substring(table.length())).keySet()))
+        : Optional.empty();
   }
 
   /** One file stands for its table, so that a year of days costs no more than the first. */

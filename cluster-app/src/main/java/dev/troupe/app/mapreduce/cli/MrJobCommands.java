@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.cluster.JobSubmission;
+import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.jobs.Grep;
 import dev.troupe.mapreduce.jobs.InvertedIndex;
 import dev.troupe.mapreduce.jobs.PageRank;
@@ -66,6 +67,13 @@ final class MrJobCommands {
     private boolean background;
 
     @Option(
+        names = "--mode",
+        paramLabel = "MODE",
+        description =
+            "If the output exists: fail (the default), append, replace-folders or replace-all.")
+    private String mode;
+
+    @Option(
         names = "--file",
         paramLabel = "FILE[#NAME]",
         description =
@@ -82,6 +90,12 @@ final class MrJobCommands {
 
     JobRequest checkedRequest() {
       JobRequest request = request();
+      if (mode != null) {
+        if (WriteMode.named(mode).isEmpty()) {
+          throw new ParameterException(spec.commandLine(), "--mode: " + WriteMode.unknown(mode));
+        }
+        parameters.put(WriteMode.PARAMETER, mode);
+      }
       SourcesAndTarget.check(spec, request.paths());
       return request;
     }

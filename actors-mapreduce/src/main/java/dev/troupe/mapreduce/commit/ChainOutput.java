@@ -1,0 +1,126 @@
+package dev.troupe.mapreduce.commit;
+
+import dev.troupe.gfs.merge.FolderVersion;
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.files.FileTree;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The output of a chain on a cluster. Its methods block, and may be repeated after a crash. */
+@InternalApi
+public final class ChainOutput {
+  private final JobFiles files;
+  private TableWrite write;
+
+  /**
+   * For one run of the chain.
+   *
+   * @param folder the chain's own
+   */
+  public ChainOutput(
+      JobFiles files,
+      String folder,
+      String table,
+      List<String> inputs,
+      Map<String, String> parameters) {
+    this.files = files;
+    this.write = new TableWrite(table, folder, inputs, parameters, Optional.empty());
+  }
+
+  public String path() {
+    return write.table();
+  }
+
+  private TableCommit commit() {
+    return new TableCommit(files, write);
+  }
+
+  private String begunPath() {
+    return write.folder() + "/table";
+  }
+
+  /** Throws an {@link InvalidJobException} if the output is in the way. */
+  public void checkFree() {
+    await(commit().checkFree());
+  }
+
+  /** The file that stands for the columns of the table, if that has one. */
+  public Optional<String> newestFile() {
+    return await(files.exists(write.table()))
+        ? new TableFiles(
+                write.table(),
+                FolderVersion.ABSENT,
+                await(files.listing(List.of(write.table()))).files())
+            .newest()
+            .map(FileTree.Entry::path)
+        : Optional.empty();
+  }
+
+  /**
+   * Comes before the first step. The steps of an earlier driver may count, so the state that the
+   * first driver has found stays.
+   *
+   * @param writer describes the last step, if that is known
+   * @return false if the chain has taken effect before
+   */
+  public boolean begin(Optional<JobSpec> writer) {
+    if (writer.isPresent()) {
+      Map<String, String> all = new TreeMap<>(write.parameters());
+      all.putAll(writer.get().parameters());
+      write = new TableWrite(write.table(), write.folder(), write.inputs(), all, writer);
+    }
+    if (write.isNewFolder()) {
+      return true;
+    }
+    if (!await(files.exists(begunPath()))) {
+      TableCommit.Begun begun = await(commit().begin());
+      String draft = write.folder() + "/" + begun.name();
+      await(files.write(draft, begun.bytes()));
+      await(files.move(draft, begunPath(), false));
+    }
+    return !await(commit().begun(begunPath())).isRepeat();
+  }
+
+  /** Refuses a step that asks for what only the whole chain can get. */
+  public void check(JobSpec step) {
+    WriteMode mode = WriteMode.of(step.parameters());
+    if (mode != WriteMode.FAIL && mode != write.mode()) {
+      throw new InvalidJobException(
+          "a chain's step makes a new folder; give --mode " + mode.word() + " to the chain");
+    }
+    Optional<String> log = TableWrite.logOf(step);
+    if (log.isPresent() && !log.equals(write.log())) {
+      throw new InvalidJobException(
+          "a chain's step makes a plain folder; give -D output.kind="
+              + log.get()
+              + " to the chain");
+    }
+  }
+
+  /** Makes a step's folder the output, or a part of it. */
+  public void commit(String step) {
+    await(
+        write.isNewFolder()
+            ? files.move(step, write.table(), false)
+            : commit().commit(begunPath(), step));
+  }
+
+  private static <T> T await(CompletionStage<T> stage) {
+    try {
+      return stage.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      if (JobFilesException.isLasting(e)) {
+        throw new InvalidJobException(JobFilesException.text(e), e);
+      }
+      throw e;
+    }
+  }
+}

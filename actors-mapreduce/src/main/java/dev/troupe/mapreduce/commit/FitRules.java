@@ -1,0 +1,113 @@
+package dev.troupe.mapreduce.commit;
+
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Decides whether a run's files may lie beside a table's. */
+@InternalApi
+public final class FitRules {
+
+  /** Lets a run bring columns that the table lacks. */
+  public static final String ADD_COLUMNS = "output.add-columns";
+
+  private FitRules() {}
+
+  /**
+   * Why they may not.
+   *
+   * @param outer the columns in the table's own path, which Parquet's files leave out
+   */
+  static Optional<String> misfit(Layout table, Layout run, Set<String> outer, boolean mayAdd) {
+    if (!table.format().equals(run.format())) {
+      return Optional.of("it is %s, and the run writes %s".formatted(table.format(), run.format()));
+    } else if (!table.folders().equals(run.folders())) {
+      return Optional.of(
+          "it has %s, and the run writes %s (%s)"
+              .formatted(folders(table), folders(run), TableParameters.FOLDERS));
+    } else if (table.columns().isEmpty() || run.columns().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Column> theirs = inFiles(table, outer);
+    List<Column> ours = inFiles(run, outer);
+    Optional<String> misfit = misfit(theirs, ours, mayAdd);
+    if (misfit.isPresent() || !run.format().equals(Layout.CSV)) {
+      return misfit;
+    }
+    // Readers of CSV take the first file's header for all.
+    return ColumnNames.of(ours).subList(0, theirs.size()).equals(ColumnNames.of(theirs))
+        ? Optional.empty()
+        : Optional.of(
+            "its columns stand in the order %s, and the run's %s"
+                .formatted(ColumnNames.of(theirs), ColumnNames.of(ours)));
+  }
+
+  private static String folders(Layout layout) {
+    return layout.folders().isEmpty()
+        ? "no folders by a column"
+        : "folders by " + String.join(",", layout.folders());
+  }
+
+  private static List<Column> inFiles(Layout layout, Set<String> outer) {
+    return layout.columns().orElseThrow().stream()
+        .filter(one -> !layout.folders().contains(one.name()) && !outer.contains(one.name()))
+        .toList();
+  }
+
+  /** Names each column that is missing on one side, or has another type. */
+  public static Optional<String> misfit(List<Column> table, List<Column> run, boolean mayAdd) {
+    List<String> faults = new ArrayList<>();
+    compare("", table, run, mayAdd, faults);
+    return faults.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", faults));
+  }
+
+  private static void compare(
+      String outer, List<Column> table, List<Column> run, boolean mayAdd, List<String> faults) {
+    List<String> names = ColumnNames.of(run);
+    for (Column column : table) {
+      int index = names.indexOf(column.name());
+      if (index < 0) {
+        faults.add("the run lacks the column " + outer + column.name());
+      } else {
+        compare(outer + column.name(), column, run.get(index), mayAdd, faults);
+      }
+    }
+    List<String> known = ColumnNames.of(table);
+    List<String> added =
+        names.stream().filter(name -> !known.contains(name)).map(name -> outer + name).toList();
+    if (!mayAdd && !added.isEmpty()) {
+      faults.add(
+          "it has no column %s (-D %s=true adds it)"
+              .formatted(String.join(", ", added), ADD_COLUMNS));
+    }
+  }
+
+  private static void compare(
+      String name, Column theirs, Column ours, boolean mayAdd, List<String> faults) {
+    if (theirs.kind() == Column.Kind.UNKNOWN || ours.kind() == Column.Kind.UNKNOWN) {
+      return;
+    } else if (!type(theirs).equals(type(ours))) {
+      faults.add(
+          "its column %s is %s, and the run's is %s".formatted(name, type(theirs), type(ours)));
+    } else if (theirs.kind() == Column.Kind.RECORD) {
+      compare(name + ".", theirs.children(), ours.children(), mayAdd, faults);
+    } else {
+      for (int i = 0; i < theirs.children().size(); i++) {
+        compare(name + "[]", theirs.child(i), ours.child(i), mayAdd, faults);
+      }
+    }
+  }
+
+  private static String type(Column column) {
+    return switch (column.kind()) {
+      case DECIMAL -> "decimal(" + column.precision() + "," + column.scale() + ")";
+      case RECORD -> "a record";
+      default -> column.kind().plain.getSimpleName();
+    };
+  }
+}

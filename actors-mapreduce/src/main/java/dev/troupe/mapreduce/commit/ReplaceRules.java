@@ -1,0 +1,116 @@
+package dev.troupe.mapreduce.commit;
+
+import dev.troupe.mapreduce.JobPaths;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.table.FolderColumns;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Decides which folders a run replaces, and whether it may. Folders are named as by {@link
+ * TableFiles#folderOf}, and a refusal is an {@link InvalidJobException}.
+ */
+final class ReplaceRules {
+
+  private ReplaceRules() {}
+
+  static void checkPossible(TableWrite write) {
+    if ((write.table() + "/").startsWith(JobPaths.ROOT + "/") || write.table().equals("/")) {
+      throw new InvalidJobException("no mode writes to " + write.table() + ", where jobs work");
+    } else if (write.mode() == WriteMode.REPLACE_FOLDERS
+        && write.writer().isPresent()
+        && write.foldersBy().isEmpty()) {
+      throw noFolders();
+    }
+  }
+
+  private static InvalidJobException noFolders() {
+    return new InvalidJobException(
+        "replace-folders needs folders by a column, as with -D output.folders-by=day; replace-all replaces the whole output");
+  }
+
+  /**
+   * The folders to delete.
+   *
+   * @param there those of the table that have files
+   * @param written likewise of the run
+   */
+  static List<String> replaced(TableWrite write, Set<String> there, Set<String> written) {
+    if (write.mode() != WriteMode.REPLACE_FOLDERS) {
+      return write.mode() == WriteMode.REPLACE_ALL ? List.of("") : List.of();
+    } else if (written.contains("")) {
+      throw noFolders();
+    }
+    Set<Map<String, String>> values = new HashSet<>();
+    Map<List<String>, String> alike = new HashMap<>();
+    for (String folder : written) {
+      values.add(valuesOf(folder));
+      alike.put(loosely(folder), folder);
+    }
+    SortedSet<String> replaced = new TreeSet<>(written);
+    for (String folder : there) {
+      if (values.contains(valuesOf(folder))) {
+        replaced.add(folder); // other writers escape other characters
+      } else if (alike.containsKey(loosely(folder))) {
+        throw new InvalidJobException(
+            ("the run writes %s%s, but the table has %s, so the rows might be there twice; write the"
+                    + " values as the table has them, or use replace-all")
+                .formatted(write.table(), alike.get(loosely(folder)), folder.substring(1)));
+      }
+    }
+    return List.copyOf(replaced);
+  }
+
+  private static Map<String, String> valuesOf(String folder) {
+    return FolderColumns.of(folder + "/");
+  }
+
+  /** Equal for values that readers take for one number, truth value or time. */
+  private static List<String> loosely(String folder) {
+    return valuesOf(folder).values().stream().map(ReplaceRules::looseValue).toList();
+  }
+
+  private static String looseValue(String value) {
+    if (value == null || value.matches("NULL|(?i:true|false)")) {
+      return String.valueOf(value).toLowerCase(Locale.ROOT);
+    } else if (value.matches("-?\\d{1,40}(\\.\\d{1,40})?")) {
+      return new BigDecimal(value).stripTrailingZeros().toPlainString();
+    }
+    return value.matches("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+Z?")
+        ? value.replaceAll("\\D", "").replaceAll("0+$", "") + "T"
+        : "'" + value;
+  }
+
+  /**
+   * A run replaces only the files that were there when it began. Else it would delete rows that it
+   * has not read, or undo a run that has reported its success meanwhile.
+   */
+  static void checkUnchanged(
+      TableWrite write,
+      List<String> replaced,
+      SortedMap<String, String> before,
+      SortedMap<String, String> now) {
+    for (String folder : replaced) {
+      if (!within(before, folder).equals(within(now, folder))) {
+        throw new InvalidJobException(
+            "%s%s has changed since this run began, so nothing was replaced; run it again"
+                .formatted(write.table(), folder));
+      }
+    }
+  }
+
+  private static Map<String, String> within(SortedMap<String, String> digests, String folder) {
+    Map<String, String> found = new TreeMap<>(digests.subMap(folder + "/", folder + "0"));
+    found.put(folder, digests.get(folder));
+    return found;
+  }
+}

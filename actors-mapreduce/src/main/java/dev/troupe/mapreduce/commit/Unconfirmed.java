@@ -1,0 +1,89 @@
+package dev.troupe.mapreduce.commit;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.files.FileTree;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Records an append in its table until the command that has started it has seen it succeed. If that
+ * command dies, its repetition finds the record and appends nothing, though the user gave no key.
+ */
+@InternalApi
+public final class Unconfirmed {
+
+  /** Stands for the command's job, parameters and input files. */
+  public static final String PARAMETER = "job.output.unconfirmed";
+
+  private static final String PREFIX = "/.troupe-unconfirmed-";
+
+  private Unconfirmed() {}
+
+  /**
+   * The parameters for a command that waits for its run. It blocks.
+   *
+   * @param work names the job and all else that it depends on
+   */
+  public static Map<String, String> marked(
+      JobFiles files, String work, List<String> inputs, Map<String, String> parameters) {
+    if (WriteMode.of(parameters) != WriteMode.APPEND || parameters.containsKey(TableWrite.KEY)) {
+      return parameters;
+    }
+    Map<String, String> all = new TreeMap<>(parameters);
+    try {
+      StringBuilder run = new StringBuilder(work).append(all);
+      for (FileTree.Entry file : files.listing(inputs).toCompletableFuture().join().files()) {
+        run.append(TableFiles.identity(file));
+      }
+      all.put(PARAMETER, TableWrite.digest(run.toString()));
+    } catch (CompletionException e) {
+      if (!JobFilesException.isLasting(e)) {
+        throw e;
+      }
+      // The run says what is wrong with an input, unless a chain takes it for no path.
+    }
+    return all;
+  }
+
+  /** The folder that the command deletes once it knows of its success. */
+  public static Optional<String> record(String table, Map<String, String> parameters) {
+    return Optional.ofNullable(parameters.get(PARAMETER)).map(run -> table + PREFIX + run);
+  }
+
+  static CompletionStage<Boolean> isRecorded(JobFiles files, TableWrite write) {
+    return record(write.table(), write.parameters())
+        .map(files::exists)
+        .orElse(completedStage(false));
+  }
+
+  static CompletionStage<Done> stage(JobFiles files, TableWrite write, String staged) {
+    return record(staged, write.parameters())
+        .map(files::makeFolder)
+        .orElse(completedStage(Done.getInstance()));
+  }
+
+  /** Of two such runs at once, the second cannot know whether the first one's command lives. */
+  static CompletionStage<Done> checkFirst(JobFiles files, TableWrite write) {
+    return isRecorded(files, write)
+        .thenApply(
+            recorded -> {
+              if (recorded) {
+                throw new InvalidJobException(
+                    "the same command has just appended the same input to "
+                        + write.table()
+                        + ", so this run has added nothing");
+              }
+              return Done.getInstance();
+            });
+  }
+}

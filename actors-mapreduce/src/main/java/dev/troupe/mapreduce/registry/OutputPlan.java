@@ -1,0 +1,69 @@
+package dev.troupe.mapreduce.registry;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.TableCommit;
+import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.files.InputNotes;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Looks at a job's output before its input is listed, and keeps what its commit has to know. */
+final class OutputPlan {
+
+  private OutputPlan() {}
+
+  /**
+   * The whole plan.
+   *
+   * @param rest plans the tasks, if the job has anything to do
+   */
+  static CompletionStage<JobPlan> of(
+      String job,
+      JobSpec spec,
+      JobFiles files,
+      InputPlan.Workers workers,
+      Supplier<CompletionStage<JobPlan>> rest) {
+    TableWrite write = TableWrite.of(job, spec);
+    TableCommit commit = new TableCommit(files, write);
+    if (write.isNewFolder()) {
+      return commit.checkFree().thenCompose(free -> rest.get());
+    }
+    return commit
+        .begin()
+        .thenCompose(
+            begun ->
+                (begun.isRepeat() ? completedStage(withoutInput(spec, workers)) : rest.get())
+                    .thenCompose(plan -> withState(plan, begun, write.folder(), files)));
+  }
+
+  private static JobPlan withoutInput(JobSpec spec, InputPlan.Workers workers) {
+    List<Integer> tasks = Collections.nCopies(MapperInputs.of(spec).size(), 0);
+    return new JobPlan(
+        InputNotes.notedAsRepeat(MapperInputs.planned(spec, tasks)),
+        List.of(),
+        workers.anyOld(),
+        "");
+  }
+
+  private static CompletionStage<JobPlan> withState(
+      JobPlan plan, TableCommit.Begun begun, String folder, JobFiles files) {
+    if (!plan.refusal().isEmpty()) {
+      return completedStage(plan);
+    }
+    String path = folder + "/" + begun.name();
+    Map<String, String> parameters = new TreeMap<>(plan.spec().parameters());
+    parameters.put(TableCommit.BEGUN, path);
+    JobSpec spec = plan.spec().withParameters(parameters);
+    return files
+        .write(path, begun.bytes())
+        .thenApply(written -> new JobPlan(spec, plan.splits(), plan.anyWorkerOld(), ""));
+  }
+}
