@@ -16,7 +16,6 @@ import dev.troupe.mapreduce.scratch.DeletionCheck;
 import dev.troupe.mapreduce.storage.GfsSplits;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.storage.ShortCircuit;
-import dev.troupe.mapreduce.storage.StableWalk;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -113,7 +112,8 @@ public final class GfsJobFiles implements JobFiles {
   @InternalApi
   public CompletionStage<InputListing> listing(List<String> paths) {
     return said(
-        StableWalk.of(new GfsTree(gfs), tree -> FileWalk.inputs(tree, paths))
+        GfsTree.watch(gfs, paths)
+            .atOneMoment(() -> FileWalk.inputs(new GfsTree(gfs), paths))
             .thenCompose(
                 found ->
                     Source.from(found.files())

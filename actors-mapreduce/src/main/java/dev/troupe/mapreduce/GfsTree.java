@@ -1,9 +1,11 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.mapreduce.commit.CommitWatch;
 import dev.troupe.mapreduce.task.files.FileTree;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,24 @@ public final class GfsTree implements FileTree {
 
   public GfsTree(Gfs gfs) {
     this.gfs = gfs;
+  }
+
+  /** Watches these paths and patterns. What is wrong with one is left to whoever lists it. */
+  public static CommitWatch watch(Gfs gfs, List<String> inputs) {
+    return new CommitWatch(
+        inputs,
+        path ->
+            gfs.stat(path)
+                .thenApply(file -> file.kind() == FileKind.FOLDER ? file.modifiedMillis() : 0)
+                .exceptionally(
+                    failure -> {
+                      if (failure.getCause() instanceof GfsException refused
+                          && (isAbsent(refused.why(), path)
+                              || refused.why() == Refusal.BAD_REQUEST)) {
+                        return -1L;
+                      }
+                      throw new CompletionException(failure.getCause());
+                    }));
   }
 
   @Override
@@ -54,7 +74,6 @@ public final class GfsTree implements FileTree {
           case PLAIN -> Kind.PLAIN;
           case RECORDS -> Kind.RECORDS;
         };
-    long modified = kind == Kind.FOLDER ? file.modifiedMillis() : 0;
-    return new Entry(file.path(), kind, file.length(), file.chunkSize(), file.fileId(), modified);
+    return new Entry(file.path(), kind, file.length(), file.chunkSize(), file.fileId());
   }
 }

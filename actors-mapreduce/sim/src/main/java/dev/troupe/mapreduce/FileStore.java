@@ -3,6 +3,8 @@ package dev.troupe.mapreduce;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.gfs.FileChunk;
+import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
@@ -18,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The file system that all simulated nodes share, in memory. Each call is a step of its own: it is
@@ -25,12 +28,21 @@ import java.util.function.LongSupplier;
  */
 final class FileStore implements FileTree {
 
+  /** The store has no empty folders, so an empty hidden file stands for one. */
+  static final String FOLDER_MARK = "/.folder";
+
   private final TreeMap<String, byte[]> files = new TreeMap<>();
   private final Map<String, Long> writtenMillis = new HashMap<>();
+  private final Map<String, Long> folderTimes = new HashMap<>();
+
+  /** GFS finds these by their ids; here their names never come again. */
+  private final Map<String, byte[]> replaced = new HashMap<>();
+
   private final LongSupplier wallMillis;
   private final List<String> nodes;
   private final int chunkBytes;
   private Consumer<String> watch = path -> {};
+  private Consumer<FolderMerge> merged = merge -> {};
   private boolean knowsPlaces = true;
 
   /**
@@ -49,13 +61,18 @@ final class FileStore implements FileTree {
     watch = listener;
   }
 
+  /** A merge is told to this listener alone. */
+  void watchMerges(Consumer<FolderMerge> listener) {
+    merged = listener;
+  }
+
   /** A master of GFS that has just taken over does not. */
   void knowsPlaces(boolean knows) {
     knowsPlaces = knows;
   }
 
   byte[] read(String path) {
-    byte[] bytes = files.get(path);
+    byte[] bytes = files.getOrDefault(path, replaced.get(path));
     if (bytes == null) {
       throw new JobFilesException(true, path + ": there is no such file", null);
     }
@@ -144,6 +161,63 @@ final class FileStore implements FileTree {
       }
     }
     watch.accept(to);
+  }
+
+  FolderVersion version(String folder) {
+    if (!exists(folder)) {
+      return FolderVersion.ABSENT;
+    }
+    List<byte[]> all =
+        below(folder).entrySet().stream()
+            .filter(file -> !file.getKey().endsWith(FOLDER_MARK))
+            .map(Map.Entry::getValue)
+            .toList();
+    return new FolderVersion(
+        folderTimes.getOrDefault(folder, 0L),
+        all.size(),
+        all.stream().mapToLong(bytes -> bytes.length).sum());
+  }
+
+  /** As {@link JobFiles#merge}. */
+  FolderMerge.Outcome merge(FolderMerge merge) {
+    String from = merge.from();
+    String to = merge.to();
+    if (exists(merge.receipt())) {
+      return FolderMerge.Outcome.MERGED;
+    } else if (!exists(from)) {
+      throw new JobFilesException(true, "there is no " + from, null);
+    } else if (!merge.expected().orElse(version(to)).equals(version(to))) {
+      return FolderMerge.Outcome.CHANGED;
+    }
+    List<String> going =
+        merge.replaced().stream()
+            .flatMap(folder -> below(folder).keySet().stream())
+            .filter(
+                path ->
+                    merge.kept().stream().noneMatch(name -> path.startsWith(to + "/" + name + "/")))
+            .toList();
+    Map<String, String> coming = new TreeMap<>();
+    below(from).keySet().forEach(path -> coming.put(path, to + path.substring(from.length())));
+    if (coming.values().stream()
+        .anyMatch(
+            path ->
+                files.containsKey(path) && !going.contains(path) && !path.endsWith(FOLDER_MARK))) {
+      return FolderMerge.Outcome.TAKEN;
+    }
+    going.forEach(path -> replaced.put(path, files.remove(path)));
+    coming.forEach(this::rename);
+    if (merge.expected().isPresent()) {
+      Stream.concat(going.stream(), coming.values().stream()).forEach(this::raiseTimesAbove);
+    }
+    put(merge.receipt() + FOLDER_MARK, new byte[0]);
+    merged.accept(merge);
+    return FolderMerge.Outcome.MERGED;
+  }
+
+  private void raiseTimesAbove(String path) {
+    for (int end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
+      folderTimes.merge(path.substring(0, end), 1L, Long::sum);
+    }
   }
 
   private void rename(String from, String to) {

@@ -22,7 +22,8 @@ import org.apache.pekko.actor.Cancellable;
 /**
  * Plays whole runs of MapReduce, each decided by a seed: the real registry, coordinators, workers
  * and engine, and all that can go wrong. Jobs come while it does; then, in quiet, each must end,
- * with the output of its sequential run or with its own mistake, and leave nothing behind.
+ * with the output of its sequential run or with its own mistake, and leave nothing behind. After
+ * that, {@link TableRuns} change one table under the same faults.
  */
 public final class MapReduceSimulation implements Simulation<CountedReport> {
 
@@ -129,7 +130,9 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
       }
       trouble(run);
       quiet(run);
-      return report(run);
+      Counts tables = new TableRuns(world, OWNERS, run.damage).play();
+      awaitCleanUp(run);
+      return report(run, tables);
     }
   }
 
@@ -207,11 +210,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
   private static void quiet(Run run) {
     Sim sim = run.sim;
     sim.runUntil("every job ends", run.owners::areDone, LAST_JOB);
-    sim.runUntil("nothing of a job is left on workers' disks", run.world::disksAreEmpty, CLEAN_UP);
-    sim.runUntil(
-        "nothing but its output is left of a job in the file system",
-        () -> !run.world.store.exists(JobPaths.ROOT),
-        CLEAN_UP);
+    awaitCleanUp(run);
     List<JobStatus> all = new ArrayList<>();
     MapReduceWorld.ask(
         sim.node(OWNERS.get(0)),
@@ -225,13 +224,23 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     }
   }
 
-  private static CountedReport report(Run run) {
+  private static void awaitCleanUp(Run run) {
+    run.sim.runUntil(
+        "nothing of a job is left on workers' disks", run.world::disksAreEmpty, CLEAN_UP);
+    run.sim.runUntil(
+        "nothing but its output is left of a job in the file system",
+        () -> !run.world.store.exists(JobPaths.ROOT),
+        CLEAN_UP);
+  }
+
+  private static CountedReport report(Run run, Counts tables) {
     long done = KINDS.stream().mapToLong(kind -> run.judge.ended(kind, JobPhase.DONE)).sum();
     Counts exercised =
         run.world
             .watch
             .exercised()
             .plus(run.damage.exercised())
+            .plus(tables)
             .with("submissions repeated", run.owners.submissions() - run.judge.jobs().size())
             .with("jobs that failed as they must", run.judge.ended(JobKind.FAILS, JobPhase.FAILED))
             .with("map-only jobs done", run.judge.ended(JobKind.MAP_ONLY, JobPhase.DONE))

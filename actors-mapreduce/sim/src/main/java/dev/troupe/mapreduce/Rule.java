@@ -13,6 +13,9 @@ final class Rule {
   static final String NO_LENGTHS = "in the current format no message has a length for each task";
   static final String OLD_WORKERS = "an old worker is sent only what it can read and run";
   static final String IN_PLACE = "a reduce task reads its own node's map output where it is";
+  static final String WHOLE_COMMIT = "a table changes only by all that one run has written";
+  static final String EFFECT_ONCE = "a run, and all runs with one key, take effect once";
+  static final String ONE_VERSION = "a reader of a table sees it as it was at one moment";
 
   private Rule() {}
 }

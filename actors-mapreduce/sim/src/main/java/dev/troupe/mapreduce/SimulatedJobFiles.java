@@ -1,10 +1,15 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.gfs.FileChunk;
+import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.CommitWatch;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.testkit.sim.Sim;
@@ -16,6 +21,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -105,7 +111,38 @@ record SimulatedJobFiles(
 
   @Override
   public CompletionStage<InputListing> listing(List<String> paths) {
-    return ask(() -> store.listing(paths));
+    return paths.stream().anyMatch(path -> path.startsWith(TableRun.TABLE))
+        ? CommitWatch.of(this, paths).atOneMoment(() -> FileWalk.inputs(new InSteps(this), paths))
+        : ask(() -> store.listing(paths));
+  }
+
+  /** Asks for each folder by itself, as GFS does, so that commits come in between. */
+  private record InSteps(SimulatedJobFiles files) implements FileTree {
+    @Override
+    public CompletionStage<Optional<Entry>> stat(String path) {
+      return files.ask(() -> files.store.stat(path)).thenCompose(entry -> entry);
+    }
+
+    @Override
+    public CompletionStage<List<Entry>> list(String path) {
+      return files.ask(() -> files.store.list(path)).thenCompose(entries -> entries);
+    }
+  }
+
+  @Override
+  public CompletionStage<FolderVersion> version(String folder) {
+    return ask(() -> store.version(folder));
+  }
+
+  @Override
+  public CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
+    return ask(() -> store.merge(merge));
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(Split bytes) {
+    return ask(
+        () -> Arrays.copyOfRange(store.read(bytes.path()), (int) bytes.start(), (int) bytes.end()));
   }
 
   @Override
@@ -201,13 +238,12 @@ record SimulatedJobFiles(
     return act(() -> store.move(from, to, overwrite));
   }
 
-  /** The store has no empty folders, so an empty hidden file stands for one. */
   @Override
   public CompletionStage<Done> makeFolder(String path) {
     return act(
         () -> {
           if (!store.exists(path)) {
-            store.put(path + "/.folder", new byte[0]);
+            store.put(path + FileStore.FOLDER_MARK, new byte[0]);
           }
         });
   }

@@ -9,6 +9,8 @@ import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.VersionMark;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.net.NodeClock;
 import java.util.Optional;
@@ -100,7 +102,7 @@ public final class Admission {
     }
     String output = plan.spec().outputFolder();
     if (state.jobs().values().stream()
-        .anyMatch(other -> other.accepted().spec().outputFolder().equals(output))) {
+        .anyMatch(other -> isInTheWay(other.accepted().spec(), plan.spec()))) {
       return new Refuse(false, "another job writes to " + output);
     }
     JobAccepted accepted =
@@ -108,6 +110,13 @@ public final class Admission {
             submit.job(), plan.spec(), plan.splits(), clock.wallMillis(), !plan.anyWorkerOld());
     return ifRoom(
         state, accepted.withFingerprint(JobFingerprint.of(VersionMark.remove(submit.spec()))));
+  }
+
+  /** Runs on a table that may exist settle their conflicts when they commit. */
+  private static boolean isInTheWay(JobSpec running, JobSpec job) {
+    return running.outputFolder().equals(job.outputFolder())
+        && (WriteMode.of(running.parameters()) == WriteMode.FAIL
+            || WriteMode.of(job.parameters()) == WriteMode.FAIL);
   }
 
   private static Decision ifRoom(RegistryState state, JobAccepted accepted) {

@@ -6,6 +6,8 @@ import dev.troupe.mapreduce.MapReduceSettings.Limits;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.CommitWatch;
+import dev.troupe.mapreduce.commit.RereadInputs;
 import dev.troupe.mapreduce.storage.PinnedFiles;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.MapperInputs;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -89,15 +92,11 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
 
   private static CompletionStage<JobPlan> splits(
       String job, JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
-    CompletionStage<List<InputPlan>> inputs = CompletableFuture.completedFuture(List.of());
-    for (JobSpec one : MapperInputs.of(spec)) {
-      inputs =
-          inputs.thenCompose(
-              before ->
-                  InputPlan.of(one, files, workers, limits.mapTasks())
-                      .thenApply(plan -> Stream.concat(before.stream(), Stream.of(plan)).toList()));
-    }
-    return inputs
+    Supplier<CompletionStage<List<InputPlan>>> look = () -> inputs(spec, files, limits, workers);
+    // Each listing shows one moment, but those of several mappers have to show the same.
+    return (spec.mapper().equals(MapperInputs.SEVERAL)
+            ? CommitWatch.of(files, spec.inputs()).atOneMoment(look)
+            : look.get())
         .thenCompose(
             all ->
                 PinnedFiles.pin(spec, files)
@@ -108,6 +107,19 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
                         || failure.getCause() instanceof IllegalArgumentException
                     ? refused(failure.getCause().getMessage())
                     : CompletableFuture.failedStage(failure));
+  }
+
+  private static CompletionStage<List<InputPlan>> inputs(
+      JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
+    CompletionStage<List<InputPlan>> inputs = CompletableFuture.completedFuture(List.of());
+    for (JobSpec one : MapperInputs.of(spec)) {
+      inputs =
+          inputs.thenCompose(
+              before ->
+                  InputPlan.of(one, files, workers, limits.mapTasks())
+                      .thenApply(plan -> Stream.concat(before.stream(), Stream.of(plan)).toList()));
+    }
+    return inputs.thenCompose(all -> RereadInputs.check(files, spec).thenApply(same -> all));
   }
 
   private static CompletionStage<JobPlan> joined(

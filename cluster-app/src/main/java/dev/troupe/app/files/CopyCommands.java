@@ -7,6 +7,7 @@ import dev.troupe.app.Parallel;
 import dev.troupe.app.files.RemoteFiles.Item;
 import dev.troupe.app.files.RemoteFiles.Plan;
 import dev.troupe.app.gfs.Progress;
+import dev.troupe.mapreduce.task.files.PathPattern;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -31,6 +32,9 @@ public final class CopyCommands {
   abstract static class Copying extends FileCommand {
     @Mixin final CopyOptions options = new CopyOptions();
 
+    abstract Plan<?> plan(RemoteFiles files, List<String> sources, String target)
+        throws IOException;
+
     void copy(RemoteFiles files, boolean put, List<String> sources, String target)
         throws IOException {
       if (options.parallel < 1 || options.parallel > CopyOptions.MOST_PARALLEL) {
@@ -48,8 +52,7 @@ public final class CopyCommands {
       if (goesOn && sources.size() == 1 && goOnInTarget(earlier, sources.get(0), target)) {
         return;
       }
-      Plan<?> plan =
-          put ? files.put(sources, target, options) : files.get(sources, target, options);
+      Plan<?> plan = plan(files, sources, target);
       List<Item> items = items(plan);
       boolean compare = options.resume || (goesOn && hasFolderAlready(files, items));
       run(plan, items, compare ? whole(items, earlier) : Collections.nCopies(items.size(), false));
@@ -151,6 +154,11 @@ public final class CopyCommands {
     private List<String> paths;
 
     @Override
+    Plan<?> plan(RemoteFiles files, List<String> sources, String target) throws IOException {
+      return files.put(sources, target, options);
+    }
+
+    @Override
     public void work(RemoteFiles files) throws IOException {
       copy(files, /* put= */ true, sources(files, paths), paths.get(paths.size() - 1));
     }
@@ -167,9 +175,16 @@ public final class CopyCommands {
             "Paths in the cluster; the last one is the file or folder here, or - for output.")
     private List<String> paths;
 
+    /** The patterns are matched again, so that they and the folders show the same moment. */
+    @Override
+    Plan<?> plan(RemoteFiles files, List<String> sources, String target) throws IOException {
+      List<String> patterns = sources(files, paths);
+      return files.atOneMoment(patterns, () -> files.get(expand(files, patterns), target, options));
+    }
+
     @Override
     public void work(RemoteFiles files) throws IOException {
-      List<String> sources = expand(files, sources(files, paths));
+      List<String> sources = expandAtOnce(files, sources(files, paths));
       String target = paths.get(paths.size() - 1);
       if (target.equals(STANDARD)) {
         print(this, files, sources);
@@ -191,8 +206,15 @@ public final class CopyCommands {
 
     @Override
     public void work(RemoteFiles files) throws IOException {
-      print(this, files, expand(files, paths));
+      print(this, files, expandAtOnce(files, paths));
     }
+  }
+
+  private static List<String> expandAtOnce(RemoteFiles files, List<String> paths)
+      throws IOException {
+    return files.atOneMoment(
+        paths.stream().filter(PathPattern::isPattern).toList(),
+        () -> FileCommand.expand(files, paths));
   }
 
   private static void print(FileCommand command, RemoteFiles files, List<String> sources)

@@ -28,6 +28,13 @@ public final class NameCommands {
 
   @Command(name = "ls", description = "Lists folders and files.")
   public static final class Ls extends FileCommand {
+    /** A longer listing is printed as it comes, so it need not show one moment. */
+    private static final int MOST_HELD = 20_000;
+
+    private static final class TooMany extends RuntimeException {
+      private static final long serialVersionUID = 1;
+    }
+
     @Parameters(
         paramLabel = "PATH",
         arity = "0..*",
@@ -48,12 +55,49 @@ public final class NameCommands {
 
     @Override
     public void work(RemoteFiles files) throws IOException {
-      for (String path : expand(files, paths)) {
-        files.list(path, entry -> show(files, entry));
+      List<ObjectNode> held = new ArrayList<>();
+      try {
+        files.atOneMoment(paths, () -> hold(files, held));
+      } catch (TooMany e) {
+        held.clear();
+        visit(files, entry -> show(files, entry));
+      } finally {
+        held.forEach(entry -> show(files, entry)); // also those before a path that is missing
       }
     }
 
-    private void show(RemoteFiles files, ObjectNode entry) throws IOException {
+    private List<ObjectNode> hold(RemoteFiles files, List<ObjectNode> held) throws IOException {
+      held.clear();
+      visit(
+          files,
+          entry -> {
+            if (held.size() == MOST_HELD) {
+              throw new TooMany();
+            }
+            held.add(entry);
+          });
+      return held;
+    }
+
+    private void visit(RemoteFiles files, RemoteFiles.Visitor visitor) throws IOException {
+      for (String path : expand(files, paths)) {
+        visit(files, path, visitor);
+      }
+    }
+
+    private void visit(RemoteFiles files, String path, RemoteFiles.Visitor visitor)
+        throws IOException {
+      files.list(
+          path,
+          entry -> {
+            visitor.visit(entry);
+            if (recursive && RemoteFiles.isFolder(entry)) {
+              visit(files, entry.path("path").asText(), visitor);
+            }
+          });
+    }
+
+    private void show(RemoteFiles files, ObjectNode entry) {
       if (json()) {
         entries.add(entry);
       }
@@ -66,9 +110,6 @@ public final class NameCommands {
           modified,
           path,
           entry.has("target") ? " -> " + entry.path("target").asText() : "");
-      if (recursive && RemoteFiles.isFolder(entry)) {
-        files.list(path, child -> show(files, child));
-      }
     }
   }
 
@@ -190,10 +231,22 @@ public final class NameCommands {
       if (files.isStrict() && sources.stream().map(to).distinct().count() < sources.size()) {
         throw CommandFailure.usage("two sources would have the same name in " + target);
       }
+      for (String source : sources) {
+        if (intoFolder && !files.isStrict() && isNamesake(source, target)) {
+          throw CommandFailure.usage(
+              "%s exists, and would get %s into it, whose rows jobs then read too. A job's --mode replace-folders replaces it; end the target with / to move it there anyway"
+                  .formatted(target, name(source)));
+        }
+      }
       ObjectNode moved = result.putObject("moved");
       for (String source : sources) {
         moved.put(source, files.rename(source, to.apply(source), force));
       }
+    }
+
+    /** Whether both are the same day of a table, such as {@code day=1}. */
+    private static boolean isNamesake(String source, String target) {
+      return name(source).indexOf('=') > 0 && target.endsWith("/" + name(source));
     }
   }
 }

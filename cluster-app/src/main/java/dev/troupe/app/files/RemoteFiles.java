@@ -21,6 +21,16 @@ public interface RemoteFiles extends AutoCloseable {
     void visit(ObjectNode entry) throws IOException;
   }
 
+  /** Reads names, and changes nothing. */
+  interface Look<T> {
+    T run() throws IOException;
+  }
+
+  /** Repeats a look at these paths and patterns until no job has changed a table meanwhile. */
+  default <T> T atOneMoment(List<String> patterns, Look<T> look) throws IOException {
+    return look.run();
+  }
+
   /** A pattern that matches nothing is a failure, unless it may be missing. */
   List<String> matching(String pattern, boolean mayBeMissing) throws IOException;
 

@@ -5,6 +5,8 @@ import dev.troupe.app.DraftNames;
 import dev.troupe.app.ExitCode;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Refusal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -16,8 +18,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.stream.ActorAttributes;
+import org.apache.pekko.stream.Graph;
+import org.apache.pekko.stream.SourceShape;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -124,11 +131,30 @@ public final class Download {
     progress.add(whole.get().size());
   }
 
+  /** A file that has lost its path since it was listed is still read, so an old table is whole. */
+  private Source<ByteString, NotUsed> bytesOf(FileStatus file) {
+    AtomicBoolean begun = new AtomicBoolean();
+    return connection
+        .gfs()
+        .read(file.path())
+        .map(
+            bytes -> {
+              begun.set(true);
+              return bytes;
+            })
+        .recoverWithRetries(
+            1,
+            new PFBuilder<Throwable, Graph<SourceShape<ByteString>, NotUsed>>()
+                .match(
+                    GfsException.class,
+                    gone -> gone.why() == Refusal.NOT_FOUND && !begun.get(),
+                    gone -> connection.gfs().read(file, 0, file.length()))
+                .build());
+  }
+
   private void stream(FileStatus file, OutputStream to, Progress progress) {
     Source<ByteString, ?> bytes =
-        file.kind() == FileKind.RECORDS
-            ? connection.gfs().records(file.path())
-            : connection.gfs().read(file.path());
+        file.kind() == FileKind.RECORDS ? connection.gfs().records(file.path()) : bytesOf(file);
     GfsConnection.await(
         bytes
             .map(Optional::of)

@@ -10,7 +10,9 @@ import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.PathPattern;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -21,6 +23,7 @@ public final class GfsGlob {
   private static final int MOST_JOB_INPUTS = 1_000;
 
   private final Gfs gfs;
+  private final Map<String, Long> matchedIds = new ConcurrentHashMap<>();
 
   /** Looks into this file system. */
   public GfsGlob(Gfs gfs) {
@@ -62,9 +65,20 @@ public final class GfsGlob {
     return walk.hidden() > 0 || found.size() > MOST_JOB_INPUTS ? List.of(text) : found;
   }
 
-  private static List<String> matches(FileWalk walk, String pattern) {
+  /** The file at a path; or the one that a pattern has found there, if a job has replaced it. */
+  @InternalApi
+  public FileStatus asMatched(String path) {
+    long id = matchedIds.getOrDefault(path, 0L);
+    return id == 0
+        ? GfsConnection.await(gfs.stat(path))
+        : stat(path).orElseGet(() -> GfsConnection.await(gfs.statById(path, id)));
+  }
+
+  private List<String> matches(FileWalk walk, String pattern) {
     try {
-      return GfsConnection.await(walk.matches(pattern)).stream().map(FileTree.Entry::path).toList();
+      List<FileTree.Entry> found = GfsConnection.await(walk.matches(pattern));
+      found.forEach(entry -> matchedIds.put(entry.path(), entry.fileId()));
+      return found.stream().map(FileTree.Entry::path).toList();
     } catch (InvalidJobException e) {
       throw new GfsException(Refusal.BAD_REQUEST, pattern, e.getMessage());
     }

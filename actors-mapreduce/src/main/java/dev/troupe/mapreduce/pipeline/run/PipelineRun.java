@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.pipeline.run;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.RereadInputs;
 import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
@@ -72,8 +73,26 @@ public final class PipelineRun {
 
   private Steps.Step run(Stage stage, String path, boolean single) throws InterruptedException {
     StageJob job = new StageJob(plan, stage, path, done, single);
-    return chain.runWith(
-        job, inputs(stage), job.inherited(chain.parameters(), chain.backend().output()));
+    Map<String, String> parameters = job.inherited(chain.parameters(), chain.backend().output());
+    List<String> inputs = inputs(stage);
+    for (int i = 0; i < inputs.size(); i++) {
+      if (stagesThatRead(inputs.get(i)) > 1) {
+        parameters.put(RereadInputs.PREFIX + i, "true");
+      }
+    }
+    return chain.runWith(job, inputs, parameters);
+  }
+
+  private long stagesThatRead(String input) {
+    return plan.stages().stream()
+        .filter(
+            stage ->
+                stage.feeds().stream()
+                    .anyMatch(
+                        feed ->
+                            feed.origin() instanceof Node.Source source
+                                && chain.inputs().get(source.position()).equals(input)))
+        .count();
   }
 
   /** A stage that only maps has no task if it skips all files. A reduce task writes the columns. */

@@ -27,6 +27,9 @@ public final class SplitPlan {
   /** A job with this parameter gets the same tasks on every cluster. */
   public static final String FIXED = "job.stage.fixed-splits";
 
+  /** A job with this parameter gives the small files of a folder to as few tasks as it can. */
+  public static final String BY_FOLDER = "job.convert.by-folder";
+
   private static final int FIXED_SLOTS = 16;
 
   /** A task's own cost, in bytes of input. Less is not worth a task just to fill a slot. */
@@ -56,6 +59,7 @@ public final class SplitPlan {
   private final List<Entry> files;
   private final long splitBytes;
   private final int filesPerTask;
+  private final boolean byFolder;
 
   /**
    * Makes the plan.
@@ -67,7 +71,9 @@ public final class SplitPlan {
     this.job = job;
     this.files = files;
     int slots = job.parameters().containsKey(FIXED) ? FIXED_SLOTS : ofCluster;
-    splitBytes = job.splitBytes() > 0 ? job.splitBytes() : fillingSlots(files, slots);
+    byFolder = mayShare && job.parameters().containsKey(BY_FOLDER);
+    splitBytes =
+        job.splitBytes() > 0 ? job.splitBytes() : fillingSlots(files, byFolder ? 1 : slots);
     long small = files.stream().filter(this::isSmall).count();
     filesPerTask =
         mayShare && small > FEW
@@ -101,6 +107,16 @@ public final class SplitPlan {
         && !splits(file).isEmpty();
   }
 
+  private boolean isFull(List<Split> task, Entry next) {
+    boolean sameFolder =
+        byFolder && folder(task.get(task.size() - 1).path()).equals(folder(next.path()));
+    return task.size() >= (sameFolder ? MOST_SHARED_FILES : filesPerTask);
+  }
+
+  private static String folder(String path) {
+    return path.substring(0, path.lastIndexOf('/') + 1);
+  }
+
   private List<Split> splits(Entry file) {
     if (file.kind() == FileTree.Kind.RECORDS) {
       return Inputs.splitsOfRecords(job, file.path(), file.length(), file.chunkBytes());
@@ -126,7 +142,8 @@ public final class SplitPlan {
     List<String> paths =
         files.stream()
             .filter(file -> Packing.applies(job) && file.kind() == FileTree.Kind.PLAIN)
-            .filter(file -> file.length() > 0 && (filesPerTask == 1 || !isSmall(file)))
+            .filter(
+                file -> file.length() > 0 && ((filesPerTask == 1 && !byFolder) || !isSmall(file)))
             .sorted(Comparator.comparingLong(Entry::length).reversed())
             .limit(forOldWorkers ? MOST_HEADS_FOR_OLD_WORKERS : MOST_HEADS)
             .map(Entry::path)
@@ -165,7 +182,7 @@ public final class SplitPlan {
       if (isSmall(file)) {
         sharedBytes += file.length();
         if (shared == null
-            || shared.size() == filesPerTask
+            || isFull(shared, file)
             || sharedBytes > Math.min(MOST_SHARED_BYTES, splitBytes)) {
           shared = new ArrayList<>();
           sharedBytes = file.length();

@@ -22,6 +22,7 @@ import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.FileColumns.Source;
@@ -84,6 +85,9 @@ public final class Convert implements Chain {
     newest
         .flatMap(file -> foldersLike(file, chain, mode))
         .ifPresent(by -> copying.put(TableParameters.FOLDERS, by));
+    if (mode != WriteMode.FAIL && TableWrite.isAmong(chain.backend().output(), steps.inputs())) {
+      copying.put(SplitPlan.BY_FOLDER, "true");
+    }
     chain.willWrite(writer(chain, copying));
     Optional<String> model = model(chain, kind);
     if (mode.keepsRows()

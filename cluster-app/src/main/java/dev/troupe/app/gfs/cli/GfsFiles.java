@@ -19,7 +19,10 @@ import dev.troupe.app.options.Counting;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.mapreduce.GfsTree;
+import dev.troupe.mapreduce.commit.CommitWatch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.LinkOption;
@@ -30,16 +33,41 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** GFS for the file commands. */
-record GfsFiles(GfsConnection connection, int replication, long chunkSize, boolean forGood)
+record GfsFiles(
+    GfsConnection connection, GfsGlob glob, int replication, long chunkSize, boolean forGood)
     implements RemoteFiles {
+
+  GfsFiles(GfsConnection connection, int replication, long chunkSize, boolean forGood) {
+    this(connection, new GfsGlob(connection.gfs()), replication, chunkSize, forGood);
+  }
+
+  @Override
+  public <T> T atOneMoment(List<String> patterns, Look<T> look) throws IOException {
+    CommitWatch watch = GfsTree.watch(connection.gfs(), patterns);
+    for (int i = 0; i < CommitWatch.MOST_LOOKS; i++) {
+      List<Long> before = await(watch.times());
+      try {
+        T seen = look.run();
+        if (await(watch.times()).equals(before)) {
+          return seen;
+        }
+      } catch (GfsException e) {
+        if (e.why() != Refusal.NOT_FOUND || await(watch.times()).equals(before)) {
+          throw e;
+        }
+      }
+    }
+    throw new CommandFailure(ExitCode.FAILED, watch.tooFast().getMessage());
+  }
+
   @Override
   public List<String> matching(String pattern, boolean mayBeMissing) {
-    return new GfsGlob(connection.gfs()).expandOr(pattern, mayBeMissing);
+    return glob.expandOr(pattern, mayBeMissing);
   }
 
   @Override
   public Optional<ObjectNode> find(String path, LinkOption... links) {
-    return new GfsGlob(connection.gfs()).stat(path).map(GfsFiles::entry);
+    return glob.stat(path).map(GfsFiles::entry);
   }
 
   @Override
@@ -93,7 +121,7 @@ record GfsFiles(GfsConnection connection, int replication, long chunkSize, boole
 
   @Override
   public void read(String path, OutputStream to, Progress progress) {
-    new Download(connection).copy(await(connection.gfs().stat(path)), to, progress);
+    new Download(connection).copy(glob.asMatched(path), to, progress);
   }
 
   @Override

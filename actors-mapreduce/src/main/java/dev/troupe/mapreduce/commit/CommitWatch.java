@@ -1,0 +1,91 @@
+package dev.troupe.mapreduce.commit;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.troupe.gfs.merge.FolderVersion;
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.JobPaths;
+import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.files.PathPattern;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Notices commits to the tables that some paths and patterns reach into. A listing takes many
+ * requests, so a commit may come between two of them. But a commit raises the time of each folder
+ * that it changes and of all above it, so it is enough to compare those of the topmost folders.
+ *
+ * @param timeOf of a path; a constant for one that is missing
+ */
+@InternalApi
+public record CommitWatch(List<String> inputs, Function<String, CompletionStage<Long>> timeOf) {
+
+  /** After so many looks the table changes faster than it can be listed. */
+  public static final int MOST_LOOKS = 30;
+
+  /** Of more paths, their folders are watched. */
+  private static final int MOST_PATHS = 16;
+
+  /** An input that makes no sense is left to whoever lists it. */
+  public static CommitWatch of(JobFiles files, List<String> inputs) {
+    return new CommitWatch(
+        inputs,
+        path ->
+            files
+                .version(path)
+                .thenApply(FolderVersion::modifiedMillis)
+                .exceptionallyCompose(
+                    failure ->
+                        JobFilesException.isLasting(failure)
+                            ? completedStage(0L)
+                            : CompletableFuture.failedStage(failure)));
+  }
+
+  /** Two results differ if a commit has come between them. */
+  public CompletionStage<List<Long>> times() {
+    // No commit reaches the output of a chain's step.
+    List<String> topmost =
+        inputs.stream()
+            .filter(input -> !input.startsWith(JobPaths.ROOT + "/"))
+            .map(this::topmost)
+            .distinct()
+            .toList();
+    return Batches.flatMap(topmost, path -> timeOf.apply(path).thenApply(List::of));
+  }
+
+  private String topmost(String input) {
+    if (!PathPattern.isPattern(input) && inputs.size() <= MOST_PATHS) {
+      return input;
+    }
+    String literal = input.split("[*?\\[{]", 2)[0];
+    return literal.substring(0, Math.max(0, literal.lastIndexOf('/'))).replaceFirst("^$", "/");
+  }
+
+  /** Repeats a look until no commit has come while it lasted. */
+  public <T> CompletionStage<T> atOneMoment(Supplier<CompletionStage<T>> look) {
+    return times().thenCompose(before -> look(look, before, MOST_LOOKS));
+  }
+
+  private <T> CompletionStage<T> look(
+      Supplier<CompletionStage<T>> look, List<Long> before, int left) {
+    if (left == 0) {
+      throw tooFast();
+    }
+    CompletionStage<T> result = look.get();
+    // A look also fails if a commit takes a folder away under it.
+    return result
+        .handle((value, failure) -> before)
+        .thenCompose(ended -> times())
+        .thenCompose(after -> after.equals(before) ? result : look(look, after, left - 1));
+  }
+
+  public JobFilesException tooFast() {
+    return new JobFilesException(
+        false, inputs.get(0) + " changes faster than it can be listed; name a part of it", null);
+  }
+}

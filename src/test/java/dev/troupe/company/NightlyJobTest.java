@@ -1,0 +1,60 @@
+package dev.troupe.company;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of the page "A nightly job" in a shell. */
+@Tag("slow")
+class NightlyJobTest {
+  private static final String UP = "./troupe up --detach --with s3\n";
+  private static final Path DUCKDB =
+      ProjectFiles.ROOT.resolve("target/test-drivers/duckdb/bin/duckdb");
+
+  @Test
+  void theQueriesGiveWhatThePageSays(@TempDir Path folder) throws IOException {
+    assumeTrue(Files.isExecutable(DUCKDB), "scripts/install-test-drivers needs micromamba for it");
+    String commands =
+        Pattern.compile("(?s)```sh\\R(.*?)```")
+            .matcher(
+                Files.readString(ProjectFiles.ROOT.resolve("docs/systems/mapreduce-nightly.md")))
+            .results()
+            .map(block -> block.group(1))
+            .collect(Collectors.joining());
+    assertThat(commands).startsWith(UP);
+
+    try (TestCluster node = new TestCluster(Files.createDirectory(folder.resolve("data")), 1)) {
+      node.up("--with", "s3").expect(0);
+      String java =
+          QuickStart.java().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
+      Path troupe = folder.resolve("troupe");
+      Files.writeString(troupe, "#!/bin/sh\nexec " + java + " \"$@\" --data data >&2\n");
+      assertThat(troupe.toFile().setExecutable(true)).isTrue();
+      // conda-forge builds DuckDB's extension for S3 itself, without the makers' signature.
+      String script =
+          "duckdb() { '%s' -unsigned \"$@\"; }\n".formatted(DUCKDB)
+              + commands.substring(UP.length()).replace("17413", "" + (node.basePort() + 13));
+      ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script);
+      String out = Cli.start(shell.directory(folder.toFile())).await().expect(0).out();
+
+      String first = "2026-12-01,19.50";
+      assertThat(out.lines().filter(line -> line.startsWith("2026-")))
+          .containsExactly(
+              first, "2026-12-02,300.00", first, "2026-12-02,30.00", first, "2026-12-02,35.00");
+      assertThat(node.execute("gfs", "head", "/shop/wrong-day").expect(0).out()).contains("300.00");
+      List<String> files =
+          node.execute("gfs", "ls", "/shop/sales/*/*").expect(0).out().lines().toList();
+      assertThat(files).hasSize(2);
+      node.down();
+    }
+  }
+}
