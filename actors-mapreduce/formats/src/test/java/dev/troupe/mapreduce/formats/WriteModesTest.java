@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobStatus;
@@ -22,7 +23,10 @@ import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.Unconfirmed;
+import dev.troupe.mapreduce.pipeline.Aggregate;
 import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.pipeline.Table;
+import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.table.Convert;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -35,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -300,13 +303,43 @@ class WriteModesTest {
   }
 
   @Test
-  void aThousandFoldersChangeInOneStep() {
-    String days =
-        IntStream.range(0, 1_000).mapToObj(day -> day + ",a,1\n").collect(Collectors.joining());
-    run(COPY, input(HEADER + days), "/years", APPEND, BY_DAY);
-    run(COPY, input(HEADER + days), "/years", APPEND, BY_DAY);
-    assertThat(paths("/years")).hasSize(2_000);
-    convert("/years", "/years", DAYS);
-    assertThat(paths("/years")).hasSize(1_000);
+  void aPipelineDoesNotJoinTwoVersionsOfATable() {
+    run(COPY, input(HEADER + "1,a,1\n"), "/twice", BY_DAY);
+    Pipeline shares =
+        in -> {
+          Table<Sale> sales = in.read(Sale.class);
+          return sales
+              .filter(sale -> uploads())
+              .groupBy(Sale::day)
+              .aggregate(Aggregate.count(), (day, count) -> new Sale(day, "", count))
+              .join(sales, Sale::day, Sale::day, (all, one) -> one)
+              .write(OutputKind.CSV);
+        };
+    assertThatThrownBy(() -> run(shares, "/twice", "/shares"))
+        .hasMessageContaining("/twice has changed between two stages");
+    run(shares, "/twice", "/shares"); // the same upload again changes nothing
+  }
+
+  private static boolean uploads() {
+    await(files.write("/twice/day=1/more.csv", "shop,total\nb,2\n".getBytes(UTF_8)));
+    return true;
+  }
+
+  @Test
+  void theLargestMergeFitsOneWriteOfTheLog() {
+    String name = "/" + "x".repeat(130);
+    List<Integer> all = IntStream.rangeClosed(0, 20_000).boxed().toList();
+    await(gfs.mkdirs("/large/to"));
+    await(Batches.flatMap(all, i -> gfs.mkdirs("/large/from" + name + i).thenApply(List::of)));
+    FolderMerge merge = FolderMerge.adding("/large/from", "/large/to", "/large/done");
+    assertThatThrownBy(() -> await(gfs.merge(merge))).hasMessageContaining("at most 20,000 names");
+    assertThat(await(gfs.list("/large/to"))).isEmpty();
+
+    await(
+        Batches.flatMap(
+            all.subList(0, 2),
+            i -> gfs.delete("/large/from" + name + i, true).thenApply(List::of)));
+    assertThat(await(gfs.merge(merge))).isEqualTo(FolderMerge.Outcome.MERGED);
+    assertThat(await(gfs.contentSummary("/large/to")).folders()).isEqualTo(20_000);
   }
 }
