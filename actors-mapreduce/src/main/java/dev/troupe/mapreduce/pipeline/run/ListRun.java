@@ -51,7 +51,7 @@ public final class ListRun implements Task {
   /** The rows of the result. The plan is serialized first, as it would be for a cluster. */
   public static List<Object> run(
       Plan plan, List<List<?>> inputs, Parameters parameters, ClassLoader loader) {
-    StageJob.checkOutput(plan, parameters);
+    StageJob.writer(plan, parameters);
     try (TemporaryFolder scratch = TemporaryFolder.named("troupe-pipeline-")) {
       ListRun run = new ListRun(inputs, parameters, scratch.path());
       Plan.of(plan.toBytes(), loader).stages().forEach(run::run);
