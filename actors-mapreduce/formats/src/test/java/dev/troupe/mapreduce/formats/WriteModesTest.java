@@ -157,7 +157,7 @@ class WriteModesTest {
     return ended;
   }
 
-  private static JobStatus run(Chain chain, String input, String table, String... pairs) {
+  private static JobStatus runChain(Chain chain, String input, String table, String... pairs) {
     JobStatus ended = await(jobs.run(chain, List.of(input), table, parameters(pairs)));
     assertThat(ended.error()).isEmpty();
     return ended;
@@ -166,7 +166,7 @@ class WriteModesTest {
   private static JobStatus convert(String input, String table, String... pairs) {
     Map<String, String> all = parameters(pairs);
     all.putIfAbsent("output.kind", "parquet");
-    return run(
+    return runChain(
         new Convert(),
         input,
         table,
@@ -180,11 +180,10 @@ class WriteModesTest {
   private static List<String> rows(String table) {
     String copy = "/copies/" + ++names;
     run(
-        (Job)
-            job -> {
-              COPY.define(job);
-              job.output(OutputKind.CSV);
-            },
+        job -> {
+          COPY.define(job);
+          job.output(OutputKind.CSV);
+        },
         table,
         copy);
     return paths(copy).stream()
@@ -240,7 +239,7 @@ class WriteModesTest {
     refusedAtOnce(() -> convert(day, "/fit", APPEND, "output.kind=csv"), "it is Parquet");
     refusedAtOnce(() -> convert(day, "/fit", APPEND), "lacks the column tax");
     Pipeline pipeline = in -> in.read(Sale.class).write(OutputKind.PARQUET, "day");
-    refusedAtOnce(() -> run(pipeline, day, "/fit", DAYS), "lacks the column tax");
+    refusedAtOnce(() -> runChain(pipeline, day, "/fit", DAYS), "lacks the column tax");
     String wider = input("day,shop,total,tax,tip\n2,b,3,4,5\n");
     refusedAtOnce(() -> convert(wider, "/fit", APPEND), "it has no column tip");
 
@@ -289,9 +288,9 @@ class WriteModesTest {
           run(COPY, input(HEADER + "2,late,3\n"), "/race", APPEND, BY_DAY);
           return step;
         };
-    assertThatThrownBy(() -> run(overtaken, "/race", "/race", DAYS, BY_DAY))
+    assertThatThrownBy(() -> runChain(overtaken, "/race", "/race", DAYS, BY_DAY))
         .hasMessageContaining("/race/day=2 has changed since this run began");
-    run(overtaken, input(HEADER + "1,b,4\n"), "/race", DAYS, BY_DAY);
+    runChain(overtaken, input(HEADER + "1,b,4\n"), "/race", DAYS, BY_DAY);
     assertThat(rows("/race")).containsExactly("1,b,4", "2,a,2", "2,late,3", "2,late,3");
   }
 
@@ -315,9 +314,9 @@ class WriteModesTest {
               .join(sales, Sale::day, Sale::day, (all, one) -> one)
               .write(OutputKind.CSV);
         };
-    assertThatThrownBy(() -> run(shares, "/twice", "/shares"))
+    assertThatThrownBy(() -> runChain(shares, "/twice", "/shares"))
         .hasMessageContaining("/twice has changed between two stages");
-    run(shares, "/twice", "/shares"); // the same upload again changes nothing
+    runChain(shares, "/twice", "/shares"); // the same upload again changes nothing
   }
 
   private static boolean uploads() {
