@@ -7,24 +7,25 @@ import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
 import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.AskJob;
 import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
-import dev.troupe.mapreduce.MapReduceMessage.ClientRequest;
-import dev.troupe.mapreduce.MapReduceMessage.Job;
+import dev.troupe.mapreduce.MapReduceMessage.FromDriver;
 import dev.troupe.mapreduce.MapReduceMessage.Jobs;
 import dev.troupe.mapreduce.MapReduceMessage.KillJob;
 import dev.troupe.mapreduce.MapReduceMessage.ListJobs;
 import dev.troupe.mapreduce.MapReduceMessage.NodeReachable;
-import dev.troupe.mapreduce.MapReduceMessage.Refused;
 import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.coordinator.Coordinator;
-import dev.troupe.mapreduce.leftover.FolderSweep;
+import dev.troupe.mapreduce.leftover.Cleaner;
 import dev.troupe.mapreduce.registry.Admission;
 import dev.troupe.mapreduce.registry.Admission.Accept;
 import dev.troupe.mapreduce.registry.Admission.Decision;
 import dev.troupe.mapreduce.registry.Admission.Refuse;
-import dev.troupe.mapreduce.registry.Askers;
+import dev.troupe.mapreduce.registry.Answers;
+import dev.troupe.mapreduce.registry.Chains;
 import dev.troupe.mapreduce.registry.Coordinators;
 import dev.troupe.mapreduce.registry.JobPlan;
 import dev.troupe.mapreduce.registry.JobStatuses;
@@ -38,7 +39,6 @@ import dev.troupe.net.StashGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -50,6 +50,7 @@ import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
@@ -91,21 +92,14 @@ public final class JobRegistry
     INSTANCE
   }
 
-  /** Looks for what jobs have left behind. */
-  private enum TidyUp implements Command {
+  private record ChainAccepted(Submit submit) implements Command {}
+
+  private enum CheckChains implements Command {
     INSTANCE
   }
 
-  /** What there is; null if the file system has not told. */
-  private record Found(List<String> names) implements Command {}
-
-  /** Looks for what killed commands have left behind. */
-  private enum Sweep implements Command {
-    INSTANCE
-  }
-
-  /** When each folder has last changed; null if the file system has not told. */
-  private record Swept(SortedMap<String, Long> changes) implements Command {}
+  @InternalApi
+  public record Cleaning(Cleaner.Step step) implements Command {}
 
   @InternalApi public static final String KILLED = "killed";
 
@@ -114,17 +108,16 @@ public final class JobRegistry
   private final MapReduceSettings settings;
   private final NodeClock clock;
   private final Network network;
-  private final JobFiles files;
   private final Consumer<RegistryStatus> watch;
   private final JobStatuses standing = new JobStatuses();
-  private final Askers askers = new Askers();
+  private final Answers answers;
   private final KnownWorkers workers;
   private final RunningPipelines pipelines;
   private final Admission admission;
   private final Coordinators coordinators;
-  private final FolderSweep sweep;
+  private final Chains chains;
+  private final Cleaner cleaner;
   private final TimerScheduler<Command> timers;
-  private List<String> resumed = List.of();
 
   private JobRegistry(
       ActorContext<Command> context,
@@ -138,13 +131,14 @@ public final class JobRegistry
     this.settings = settings;
     this.clock = clock;
     this.network = network;
-    this.files = files;
     this.watch = watch;
     this.timers = timers;
-    this.sweep = new FolderSweep(files, clock, settings.limits().abandonedAfter());
+    this.answers = new Answers(network, standing);
     this.workers = new KnownWorkers(clock, settings);
     this.pipelines = new RunningPipelines(clock);
     this.admission = new Admission(settings.limits(), clock, files, workers);
+    this.cleaner = new Cleaner(context, timers, settings, clock, files, admission::isPlanning);
+    this.chains = new Chains(settings, clock, network, files, workers, standing);
     ActorRef<JobStatus> statuses = context.messageAdapter(JobStatus.class, Standing::new);
     this.coordinators =
         new Coordinators(context, settings, clock, network, files, workers, statuses);
@@ -203,11 +197,12 @@ public final class JobRegistry
   /** Not with {@link Recovered}: the commands that have waited come first, and may spawn. */
   private void beginAnew(RegistryState state) {
     standing.clear();
-    askers.clear();
     admission.forgetPlans();
-    resumed = state.jobs().keySet().stream().filter(job -> !state.jobs().get(job).waits()).toList();
-    coordinators.beginAnew(resumed);
-    timers.startSingleTimer(Sweep.INSTANCE, FolderSweep.INTERVAL);
+    chains.beginAnew();
+    checkChainsLater(state);
+    answers.beginAnew(state.started());
+    coordinators.beginAnew(state.started());
+    cleaner.sweepLater();
     context.getSelf().tell(Recovered.INSTANCE);
   }
 
@@ -226,10 +221,9 @@ public final class JobRegistry
         .onCommand(Standing.class, (state, now) -> onStanding(state, now.status()))
         .onCommand(CoordinatorStopped.class, this::onCoordinatorStopped)
         .onCommand(StartNext.class, (state, next) -> startNext(state))
-        .onCommand(TidyUp.class, tidyUp -> onTidyUp())
-        .onCommand(Found.class, this::onFound)
-        .onCommand(Sweep.class, due -> onSweep())
-        .onCommand(Swept.class, this::onSwept)
+        .onCommand(CheckChains.class, (state, due) -> onCheckChains(state))
+        .onCommand(ChainAccepted.class, this::onChainAccepted)
+        .onCommand(Cleaning.class, this::onCleaning)
         .onAnyCommand(() -> Effect().none());
   }
 
@@ -254,8 +248,10 @@ public final class JobRegistry
       onSubmit(state, submit);
     } else if (message instanceof KillJob kill) {
       return onKill(state, kill);
+    } else if (message instanceof FromDriver from) {
+      return onDriver(state, from);
     } else if (message instanceof AskJob ask) {
-      onAsk(state, ask);
+      answers.toAsk(state, ask);
     } else if (message instanceof AskTimeline ask) {
       long ended = state.ended(ask.job()).map(JobStatus::endedMillis).orElse(0L);
       coordinators.showTimeline(ask, ended);
@@ -269,27 +265,18 @@ public final class JobRegistry
 
   private void onSubmit(RegistryState state, Submit submit) {
     if (state.knows(submit.job())) {
-      answerKnown(state, submit);
+      answers.toKnown(state, submit);
       return;
     }
+    Optional<Decision> keyed = Admission.byKey(state, submit);
     Optional<String> later = admission.postpone(state, submit.job());
-    if (later.isPresent()) {
-      refuse(submit, true, later.get());
+    if (keyed.isPresent()) {
+      turnAway(state, submit, keyed.get());
+    } else if (later.isPresent()) {
+      answers.refuse(submit, true, later.get());
     } else {
       context.pipeToSelf(
           admission.plan(submit), (plan, failure) -> new Planned(submit, plan, failure));
-    }
-  }
-
-  private void answerKnown(RegistryState state, Submit submit) {
-    if (state.isRepeat(submit.job(), VersionMark.remove(submit.spec()))) {
-      answer(state, submit, submit.job());
-    } else {
-      refuse(
-          submit,
-          false,
-          "another job has the id %s, so this one was not begun: submit it again, with a new id"
-              .formatted(submit.job()));
     }
   }
 
@@ -297,47 +284,97 @@ public final class JobRegistry
     Submit submit = planned.submit();
     admission.planEnded(submit.job());
     if (state.knows(submit.job())) {
-      answerKnown(state, submit); // planned twice, before and after a restart
+      answers.toKnown(state, submit); // planned twice, before and after a restart
       return Effect().none();
     }
     Decision decision = admission.decide(state, submit, planned.plan(), planned.failure());
-    if (decision instanceof Refuse refusal) {
-      refuse(submit, refusal.again(), refusal.why());
-      if (!refusal.again() && JobPaths.isId(submit.job())) {
-        files.delete(JobPaths.folder(submit.job())); // its jar
-      }
+    if (!(decision instanceof Accept accept)) {
+      turnAway(state, submit, decision);
       return Effect().none();
     }
-    JobAccepted accepted = ((Accept) decision).job();
+    JobAccepted accepted = accept.job();
+    if (ChainJob.is(accepted.spec())) {
+      return Effect()
+          .persist(accepted)
+          .thenRun(after -> context.getSelf().tell(new ChainAccepted(submit)));
+    }
     return Effect()
-        .persist(start(state, accepted))
+        .persist(admission.events(state, accepted))
         .thenRun(
             after -> {
               coordinators.spawnMissing(after);
-              answer(after, submit, submit.job());
+              answers.status(after, submit, submit.job());
             });
   }
 
-  /** The new job, and its start if there is a coordinator for it. */
-  private List<OfRegistry> start(RegistryState state, JobAccepted accepted) {
-    List<OfRegistry> events = new ArrayList<>(List.of(accepted));
-    if (state.waiting() == 0) {
-      state
-          .freeCoordinator(settings.limits().jobsAtOnce(), accepted)
-          .ifPresent(number -> events.add(new JobStarted(accepted.job(), number)));
+  private void turnAway(RegistryState state, Submit submit, Decision decision) {
+    if (decision instanceof Refuse refusal) {
+      answers.refuse(submit, refusal.again(), refusal.why());
+      if (refusal.again()) {
+        return;
+      }
+    } else {
+      answers.status(state, submit, ((Admission.Join) decision).job());
     }
-    return events;
+    admission.discard(submit);
   }
 
-  private void refuse(ClientRequest request, boolean again, String text) {
-    network.send(request.replyTo(), new Refused(request.id(), again, text));
+  // ---- chains
+
+  /** The answer tells whether the chain has a driver, or has to wait for one. */
+  private Effect<OfRegistry, RegistryState> onChainAccepted(
+      RegistryState state, ChainAccepted chain) {
+    return onCheckChains(state)
+        .thenRun(after -> answers.status(after, chain.submit(), chain.submit().job()));
+  }
+
+  private EffectBuilder<OfRegistry, RegistryState> onCheckChains(RegistryState state) {
+    return journal(chains.check(state))
+        .thenRun(
+            after -> {
+              chains.startDrivers(after);
+              checkChainsLater(after);
+            });
+  }
+
+  private void checkChainsLater(RegistryState state) {
+    if (!state.chains().isEmpty()) {
+      timers.startSingleTimer(CheckChains.INSTANCE, settings.checkInterval());
+    }
+  }
+
+  private Effect<OfRegistry, RegistryState> onDriver(RegistryState state, FromDriver from) {
+    Chains.Outcome outcome = chains.onCall(state, from);
+    if (outcome.step().isPresent()) {
+      onSubmit(state, outcome.step().get());
+      return Effect().none();
+    }
+    return journal(outcome.events()).thenRun(after -> answers.toDriver(after, from, outcome));
+  }
+
+  /** Then acts on the events that kill or end a job or a chain. */
+  private EffectBuilder<OfRegistry, RegistryState> journal(List<OfRegistry> events) {
+    return events.isEmpty()
+        ? Effect().none()
+        : Effect().persist(events).thenRun(after -> events.forEach(event -> actOn(after, event)));
+  }
+
+  private void actOn(RegistryState state, OfRegistry event) {
+    if (event instanceof JobKilled) {
+      Optional.ofNullable(state.jobs().get(event.job())).ifPresent(coordinators::kill);
+      cleaner.tidyUp();
+      context.getSelf().tell(StartNext.INSTANCE);
+    } else if (event instanceof JobEnded) {
+      answers.tellEnd(state, event.job());
+      cleaner.tidyUp();
+    }
   }
 
   // ---- coordinators
 
   private Effect<OfRegistry, RegistryState> onRecovered(RegistryState state) {
     coordinators.spawnMissing(state);
-    context.getSelf().tell(TidyUp.INSTANCE);
+    cleaner.tidyUp();
     return startNext(state);
   }
 
@@ -359,8 +396,8 @@ public final class JobRegistry
             after -> {
               standing.remove(status.job());
               pipelines.ended(status);
-              tellEnd(after, status.job());
-              context.getSelf().tell(TidyUp.INSTANCE);
+              answers.tellEnd(after, status.job());
+              cleaner.tidyUp();
               coordinators.stop(job);
             });
   }
@@ -376,20 +413,12 @@ public final class JobRegistry
   }
 
   private Effect<OfRegistry, RegistryState> startNext(RegistryState state) {
-    Optional<JobAccepted> next =
-        state.jobs().values().stream()
-            .filter(RegisteredJob::waits)
-            .findFirst()
-            .map(RegisteredJob::accepted);
+    Optional<JobStarted> next = admission.next(state);
     if (next.isEmpty()) {
       return Effect().none();
     }
-    var number = state.freeCoordinator(settings.limits().jobsAtOnce(), next.get());
-    if (number.isEmpty()) {
-      return Effect().none();
-    }
     return Effect()
-        .persist(new JobStarted(next.get().job(), number.getAsInt()))
+        .persist(next.get())
         .thenRun(
             after -> {
               coordinators.spawnMissing(after);
@@ -397,100 +426,18 @@ public final class JobRegistry
             });
   }
 
-  /** What jobs that have ended left behind in the file system goes. */
-  private Effect<OfRegistry, RegistryState> onTidyUp() {
-    context.pipeToSelf(files.names(JobPaths.ROOT), (names, failure) -> new Found(names));
+  private Effect<OfRegistry, RegistryState> onCleaning(RegistryState state, Cleaning cleaning) {
+    cleaner.take(state, cleaning.step());
     return Effect().none();
-  }
-
-  /** Looks again until nothing is left: a worker may just have been saving something. */
-  private Effect<OfRegistry, RegistryState> onFound(RegistryState state, Found found) {
-    List<String> left =
-        found.names() == null
-            ? List.of()
-            : found.names().stream().filter(name -> state.ended(name).isPresent()).toList();
-    left.forEach(job -> files.delete(JobPaths.folder(job)));
-    if (found.names() == null || !left.isEmpty()) {
-      context.scheduleOnce(settings.workerTimeout(), context.getSelf(), TidyUp.INSTANCE);
-    }
-    return Effect().none();
-  }
-
-  private Effect<OfRegistry, RegistryState> onSweep() {
-    context.pipeToSelf(sweep.look(), (changes, failure) -> new Swept(changes));
-    return Effect().none();
-  }
-
-  private Effect<OfRegistry, RegistryState> onSwept(RegistryState state, Swept swept) {
-    timers.startSingleTimer(Sweep.INSTANCE, FolderSweep.INTERVAL);
-    if (swept.changes() == null) {
-      sweep.watchAnew();
-      return Effect().none();
-    }
-    for (String name :
-        sweep.abandoned(
-            swept.changes(), one -> state.needsFolder(one) || admission.isPlanning(one))) {
-      context.getLog().info("Deleting {}, which its command has abandoned", JobPaths.folder(name));
-      files.delete(JobPaths.folder(name));
-    }
-    return Effect().none();
-  }
-
-  // ---- what clients ask
-
-  /** Until its coordinator has recovered, a job would look as if it began anew. */
-  private void onAsk(RegistryState state, AskJob ask) {
-    if (resumed.contains(ask.job())
-        && state.jobs().containsKey(ask.job())
-        && !standing.has(ask.job())) {
-      refuse(ask, true, "the job's coordinator is recovering");
-    } else {
-      answer(state, ask, ask.job());
-    }
-    if (state.jobs().containsKey(ask.job())) {
-      askers.add(ask);
-    }
-  }
-
-  private void tellEnd(RegistryState state, String job) {
-    askers.take(job).forEach(ask -> answer(state, ask, job));
   }
 
   private Effect<OfRegistry, RegistryState> onKill(RegistryState state, KillJob kill) {
     RegisteredJob job = state.jobs().get(kill.job());
-    if (job == null || job.killed()) {
-      answer(state, kill, kill.job());
-      return Effect().none();
+    RegisteredChain chain = state.chains().get(kill.job());
+    List<OfRegistry> events = chain == null ? List.of() : chains.kill(state, chain);
+    if (job != null && !job.killed()) {
+      events = JobStatuses.killing(job, clock.wallMillis());
     }
-    List<OfRegistry> events = new ArrayList<>(List.of(new JobKilled(kill.job())));
-    if (job.waits()) {
-      events.add(
-          new JobEnded(kill.job(), JobStatuses.of(job, JobPhase.FAILED, clock.wallMillis())));
-    }
-    return Effect()
-        .persist(events)
-        .thenRun(
-            after -> {
-              coordinators.kill(job);
-              context.getSelf().tell(TidyUp.INSTANCE);
-              context.getSelf().tell(StartNext.INSTANCE);
-              answer(after, kill, kill.job());
-              if (job.waits()) {
-                tellEnd(after, kill.job());
-              }
-            });
-  }
-
-  private void answer(RegistryState state, ClientRequest request, String job) {
-    RegisteredJob registered = state.jobs().get(job);
-    if (registered != null) {
-      network.send(request.replyTo(), new Job(request.id(), standing.of(registered)));
-    } else {
-      state
-          .ended(job)
-          .ifPresentOrElse(
-              ended -> network.send(request.replyTo(), new Job(request.id(), ended)),
-              () -> refuse(request, false, "there is no job " + job));
-    }
+    return journal(events).thenRun(after -> answers.status(after, kill, kill.job()));
   }
 }

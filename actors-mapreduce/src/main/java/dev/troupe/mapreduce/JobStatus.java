@@ -36,6 +36,42 @@ public record JobStatus(
     long endedMillis)
     implements KryoMessage {
 
+  /** This status with other counters. */
+  @InternalApi
+  public JobStatus withCounters(SortedMap<String, Long> others) {
+    return new JobStatus(
+        job,
+        name,
+        outputFolder,
+        phase,
+        maps,
+        reduces,
+        workers,
+        failures,
+        others,
+        error,
+        acceptedMillis,
+        endedMillis);
+  }
+
+  /** This status after a failure. */
+  @InternalApi
+  public JobStatus failed(String why) {
+    return new JobStatus(
+        job,
+        name,
+        outputFolder,
+        JobPhase.FAILED,
+        maps,
+        reduces,
+        workers,
+        failures,
+        counters,
+        why,
+        acceptedMillis,
+        endedMillis);
+  }
+
   /** The same for a list of many: without counters, and the first line of the error. */
   @InternalApi
   public JobStatus inShort() {

@@ -12,6 +12,9 @@ public final class MapReduceActors {
   /** The worker of a node. */
   public static final String WORKER = "mapreduce-worker";
 
+  /** Runs the drivers of chains on its node. */
+  @InternalApi public static final String DRIVERS = "mapreduce-drivers";
+
   /** Gives the map output of its node to those who reduce it. */
   public static final String OUTPUTS = "mapreduce-outputs";
 

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceMessage.AskJob;
 import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
+import dev.troupe.mapreduce.MapReduceMessage.FromDriver;
 import dev.troupe.mapreduce.MapReduceMessage.Job;
 import dev.troupe.mapreduce.MapReduceMessage.JobTimeline;
 import dev.troupe.mapreduce.MapReduceMessage.Jobs;
@@ -10,6 +11,7 @@ import dev.troupe.mapreduce.MapReduceMessage.ListJobs;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToClient;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,8 @@ public final class MapReduceClient {
    *
    * @param job its id: 1 to 80 letters, digits, '-', '_' and '.', as no other job ever has it. The
    *     same job again under its id is not run twice, and a different one is refused
+   * @return the status of an earlier job instead, if that has the same {@code job.key} and has not
+   *     failed
    */
   public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
     JobSpec sent = VersionMark.addIfNeeded(spec);
@@ -84,6 +88,12 @@ public final class MapReduceClient {
   public CompletionStage<JobTimeline> timeline(String job) {
     return ask((replyTo, id) -> new AskTimeline(replyTo, id, job))
         .thenApply(JobTimeline.class::cast);
+  }
+
+  /** Asks the registry for a chain's driver. */
+  @InternalApi
+  public CompletionStage<JobStatus> forDriver(String chain, int attempt, DriverCall call) {
+    return one((replyTo, id) -> new FromDriver(replyTo, id, chain, attempt, call));
   }
 
   private CompletionStage<JobStatus> one(RequestRepeater.Question question) {

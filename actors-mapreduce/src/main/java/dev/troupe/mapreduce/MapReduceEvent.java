@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskId;
@@ -56,8 +57,26 @@ public sealed interface MapReduceEvent extends KryoMessage {
     }
   }
 
-  /** The job has a coordinator, by its number. */
-  record JobStarted(String job, int coordinator) implements OfRegistry {}
+  /**
+   * The job has a coordinator, by its number.
+   *
+   * @param driver of a chain, which has no coordinator; else null
+   */
+  @Growing
+  record JobStarted(String job, int coordinator, @InternalApi RegisteredChain.Driver driver)
+      implements OfRegistry {
+
+    /** Of a job that is no chain. */
+    public JobStarted(String job, int coordinator) {
+      this(job, coordinator, null);
+    }
+
+    /** For 60466c04, which would stop at an event of another type, the chain still waits. */
+    @InternalApi
+    public static JobStarted of(String chain, RegisteredChain.Driver driver) {
+      return new JobStarted(chain, RegisteredJob.WAITS, driver);
+    }
+  }
 
   /** The job is to end without a result. */
   record JobKilled(String job) implements OfRegistry {}

@@ -5,6 +5,9 @@ import dev.troupe.kryo.KryoTable;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.chain.DriverCall;
+import dev.troupe.mapreduce.chain.JobKey;
+import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.registry.AttemptChange;
 import dev.troupe.mapreduce.registry.HistoryState;
 import dev.troupe.mapreduce.task.AttemptId;
@@ -39,6 +42,14 @@ public final class MapReduceKryo implements KryoModule {
     table.add(387, Fault.class);
     table.add(388, Fault.Kind.class);
     table.add(389, TaskProgress.class);
+    table.add(390, JobKey.class);
+    table.add(391, RegisteredChain.class);
+    table.add(392, RegisteredChain.Driver.class);
+    table.add(393, RegisteredChain.Step.class);
+    table.add(394, DriverCall.class);
+    table.add(395, DriverCall.Kind.class);
+    table.add(396, MapReduceMessage.Drive.class);
+    table.add(397, MapReduceMessage.FromDriver.class);
     table.add(398, TaskLog.class);
     // From 400: what coordinator, workers and clients say to each other.
     table.add(400, JobPhase.class);

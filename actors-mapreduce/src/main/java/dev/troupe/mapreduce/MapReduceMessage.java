@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
@@ -90,6 +91,23 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param again whether the same request may be granted soon
    */
   record Refused(long id, boolean again, String text) implements ToClient {}
+
+  // ---- The registry and the drivers of chains ----
+
+  /**
+   * Starts a chain's driver; one that runs already goes on.
+   *
+   * @param steps how many earlier drivers have begun
+   * @param commits whether one of them has had leave to commit
+   */
+  @InternalApi
+  record Drive(String job, int attempt, JobSpec spec, int steps, boolean commits)
+      implements MapReduceMessage {}
+
+  /** Answer: {@link Job}; or {@link Refused}, unless this attempt is the chain's latest. */
+  @InternalApi
+  record FromDriver(Address replyTo, long id, String job, int attempt, DriverCall call)
+      implements ClientRequest {}
 
   // ---- Workers and coordinators (§3.1, §3.3) ----
 

@@ -2,18 +2,32 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.mapreduce.chain.JobKey;
+import dev.troupe.mapreduce.chain.RegisteredChain;
 import java.util.List;
 import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The registry's state, as it is saved so that older events can go.
  *
  * @param fingerprints of the ended jobs, by id, as far as they are known
+ * @param keys of the jobs that are done, by id
  */
 @Growing
 public record RegistrySnapshot(
-    List<RegisteredJob> jobs, List<JobStatus> ended, Map<String, Long> fingerprints)
+    List<RegisteredJob> jobs,
+    List<JobStatus> ended,
+    Map<String, Long> fingerprints,
+    @InternalApi List<RegisteredChain> chains,
+    @InternalApi Map<String, JobKey> keys)
     implements KryoMessage {
+
+  /** Without chains and keys. */
+  public RegistrySnapshot(
+      List<RegisteredJob> jobs, List<JobStatus> ended, Map<String, Long> fingerprints) {
+    this(jobs, ended, fingerprints, List.of(), Map.of());
+  }
 
   /** Without fingerprints. */
   public RegistrySnapshot(List<RegisteredJob> jobs, List<JobStatus> ended) {

@@ -6,6 +6,10 @@ import dev.troupe.mapreduce.MapReduceEvent.JobKilled;
 import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
 import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.chain.JobKey;
+import dev.troupe.mapreduce.chain.RegisteredChain;
+import dev.troupe.mapreduce.chain.RegisteredChain.Step;
 import dev.troupe.mapreduce.registry.AcceptedJobs;
 import dev.troupe.mapreduce.registry.JobStatuses;
 import java.util.ArrayDeque;
@@ -16,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** All jobs that run or wait, in the order in which they came, and the last that have ended. */
@@ -27,6 +32,8 @@ public final class RegistryState {
 
   private final int history;
   private final Map<String, RegisteredJob> jobs = new LinkedHashMap<>();
+  private final Map<String, RegisteredChain> chains = new LinkedHashMap<>();
+  private final Map<String, JobKey> doneKeys = new TreeMap<>();
   private final ArrayDeque<JobStatus> ended = new ArrayDeque<>();
   private final Map<String, Long> endedFingerprints = new TreeMap<>();
 
@@ -40,6 +47,8 @@ public final class RegistryState {
   static RegistryState of(RegistrySnapshot snapshot, int history) {
     RegistryState state = new RegistryState(history);
     snapshot.jobs().forEach(job -> state.jobs.put(job.accepted().job(), job));
+    snapshot.chains().forEach(chain -> state.chains.put(chain.id(), chain));
+    state.doneKeys.putAll(snapshot.keys());
     state.endedFingerprints.putAll(snapshot.fingerprints());
     snapshot.ended().forEach(state::remember);
     return state;
@@ -47,7 +56,11 @@ public final class RegistryState {
 
   RegistrySnapshot toSnapshot() {
     return new RegistrySnapshot(
-        List.copyOf(jobs.values()), List.copyOf(ended), new TreeMap<>(endedFingerprints));
+        List.copyOf(jobs.values()),
+        List.copyOf(ended),
+        new TreeMap<>(endedFingerprints),
+        List.copyOf(chains.values()),
+        new TreeMap<>(doneKeys));
   }
 
   /**
@@ -55,13 +68,18 @@ public final class RegistryState {
    * it again.
    */
   public RegistryState apply(OfRegistry event) {
-    return jobs.isEmpty() && ended.isEmpty()
+    return jobs.isEmpty() && chains.isEmpty() && ended.isEmpty()
         ? new RegistryState(history).change(event)
         : change(event);
   }
 
   private RegistryState change(OfRegistry event) {
-    if (event instanceof JobAccepted accepted) {
+    ChainJob.chainOf(event.job()).map(chains::get).ifPresent(chain -> recordStep(chain, event));
+    if (event instanceof JobAccepted accepted && ChainJob.is(accepted.spec())) {
+      chains.put(accepted.job(), RegisteredChain.of(accepted));
+    } else if (event instanceof JobStarted started && started.driver() != null) {
+      chains.computeIfPresent(started.job(), (id, chain) -> chain.with(started.driver()));
+    } else if (event instanceof JobAccepted accepted) {
       jobs.put(accepted.job(), new RegisteredJob(accepted, RegisteredJob.WAITS, false));
     } else if (event instanceof JobStarted started) {
       jobs.computeIfPresent(
@@ -72,15 +90,34 @@ public final class RegistryState {
           killed.job(), (id, job) -> new RegisteredJob(job.accepted(), job.coordinator(), true));
     } else if (event instanceof JobEnded over) {
       endedFingerprints.put(over.job(), fingerprint(over.job()));
+      if (over.status().phase() == JobPhase.DONE) {
+        accepted(over.job())
+            .flatMap(job -> JobKey.of(job.spec()))
+            .ifPresent(key -> doneKeys.put(over.job(), key));
+      }
+      chains.remove(over.job());
       jobs.remove(over.job());
       remember(over.status());
     }
     return this;
   }
 
+  private void recordStep(RegisteredChain chain, OfRegistry event) {
+    int number = ChainJob.stepNumber(event.job());
+    Step known = chain.steps().get(number);
+    if (event instanceof JobAccepted step) {
+      long hash = Long.parseLong(step.spec().parameters().getOrDefault(ChainJob.STEP_HASH, "0"));
+      chains.put(chain.id(), chain.with(number, new Step(hash, Optional.empty())));
+    } else if (event instanceof JobEnded over && known != null) {
+      chains.put(
+          chain.id(), chain.with(number, new Step(known.hash(), Optional.of(over.status()))));
+    }
+  }
+
   private void remember(JobStatus status) {
     ended.add(status);
     while (ended.size() > history) {
+      doneKeys.remove(ended.element().job());
       endedFingerprints.remove(ended.remove().job());
     }
   }
@@ -90,22 +127,60 @@ public final class RegistryState {
     return jobs;
   }
 
+  /**
+   * The chains that have not ended, by id. They have no coordinator, and are not among the jobs.
+   */
+  public Map<String, RegisteredChain> chains() {
+    return chains;
+  }
+
+  /** The jobs and chains that have not ended. */
+  public Stream<JobAccepted> underWay() {
+    return Stream.concat(
+        jobs.values().stream().map(RegisteredJob::accepted),
+        chains.values().stream().map(RegisteredChain::accepted));
+  }
+
+  private Optional<JobAccepted> accepted(String job) {
+    return Optional.ofNullable(jobs.get(job))
+        .map(RegisteredJob::accepted)
+        .or(() -> Optional.ofNullable(chains.get(job)).map(RegisteredChain::accepted));
+  }
+
+  /** The id and the key of the work that has a key of this name, and has not failed. */
+  public Optional<Map.Entry<String, JobKey>> holder(String key) {
+    Stream<Map.Entry<String, JobKey>> running =
+        underWay()
+            .flatMap(job -> JobKey.of(job.spec()).map(its -> Map.entry(job.job(), its)).stream());
+    return Stream.concat(running, doneKeys.entrySet().stream())
+        .filter(one -> one.getValue().name().equals(key))
+        .findFirst();
+  }
+
   /** Those that have ended, the last one last. */
   public ArrayDeque<JobStatus> ended() {
     return ended;
   }
 
-  Optional<JobStatus> ended(String job) {
-    return ended.stream().filter(status -> status.job().equals(job)).findFirst();
+  public Optional<JobStatus> ended(String job) {
+    return ended.stream()
+        .filter(status -> status.job().equals(job))
+        .findFirst()
+        .or(
+            () ->
+                ChainJob.chainOf(job)
+                    .map(chains::get)
+                    .map(chain -> chain.steps().get(ChainJob.stepNumber(job)))
+                    .flatMap(Step::ended));
   }
 
   /** Whether the job runs, waits, or is among the last that have ended. */
   boolean knows(String job) {
-    return jobs.containsKey(job) || ended(job).isPresent();
+    return accepted(job).isPresent() || ended(job).isPresent();
   }
 
   /** Whether this is the job that is known under the id. */
-  boolean isRepeat(String job, JobSpec submitted) {
+  public boolean isRepeat(String job, JobSpec submitted) {
     if (fingerprint(job) != JobFingerprint.UNKNOWN) {
       return fingerprint(job) == JobFingerprint.of(submitted);
     }
@@ -117,17 +192,22 @@ public final class RegistryState {
   }
 
   private long fingerprint(String job) {
-    return jobs.containsKey(job)
-        ? jobs.get(job).accepted().fingerprint()
-        : endedFingerprints.getOrDefault(job, JobFingerprint.UNKNOWN);
+    return accepted(job)
+        .map(JobAccepted::fingerprint)
+        .orElse(endedFingerprints.getOrDefault(job, JobFingerprint.UNKNOWN));
   }
 
   /** Whether a job that runs or waits has this folder, or is a step of the chain that has it. */
-  boolean needsFolder(String name) {
+  public boolean needsFolder(String name) {
     String below = JobPaths.folder(name) + "/";
-    return jobs.containsKey(name)
+    return accepted(ChainJob.owner(name)).isPresent()
         || jobs.values().stream()
             .anyMatch(job -> job.accepted().spec().outputFolder().startsWith(below));
+  }
+
+  /** The ids of the jobs that have a coordinator. */
+  public List<String> started() {
+    return jobs.keySet().stream().filter(job -> !jobs.get(job).waits()).toList();
   }
 
   public int waiting() {

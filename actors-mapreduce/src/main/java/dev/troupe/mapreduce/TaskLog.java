@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.task.AttemptId;
 import java.util.Comparator;
 import org.apache.pekko.annotation.InternalApi;
@@ -15,7 +16,14 @@ public record TaskLog(String node, AttemptId attempt, long bytes) implements Kry
 
   @InternalApi
   public static final Comparator<TaskLog> ORDER =
-      Comparator.comparing((TaskLog log) -> log.attempt().task())
+      Comparator.comparingInt(TaskLog::step)
+          .thenComparing(log -> log.attempt().task())
           .thenComparingInt(log -> log.attempt().attempt())
           .thenComparing(TaskLog::node);
+
+  /** The number of its job among the steps of a chain that the cluster drives; else 0. */
+  @InternalApi
+  public int step() {
+    return ChainJob.chainOf(attempt.job()).isPresent() ? ChainJob.stepNumber(attempt.job()) : 0;
+  }
 }

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.MapReduceMessage.LogList;
 import dev.troupe.mapreduce.MapReduceMessage.LogPiece;
 import dev.troupe.mapreduce.MapReduceMessage.ReadLog;
 import dev.troupe.mapreduce.MapReduceMessage.ToClient;
+import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +46,8 @@ public final class TaskLogs {
 
   private static final Pattern TASK = Pattern.compile("(map|reduce)-([0-9]{1,9})");
 
+  private static final String DRIVER = "driver";
+
   /** Control characters but tab and line feed, and those that turn the direction of text. */
   private static final Pattern UNPRINTABLE =
       Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\t\\n]]");
@@ -65,12 +68,21 @@ public final class TaskLogs {
 
   /** The task of a name such as {@code map-00017} or {@code reduce-3}; empty if it is none. */
   public static Optional<TaskId> task(String name) {
+    if (name.equals(DRIVER)) {
+      return Optional.of(ChainJob.DRIVER);
+    }
     Matcher parts = TASK.matcher(name);
     if (!parts.matches()) {
       return Optional.empty();
     }
     int number = Integer.parseInt(parts.group(2));
     return Optional.of(parts.group(1).equals("map") ? TaskId.map(number) : TaskId.reduce(number));
+  }
+
+  /** The name of a log's task for people, which {@link #task} reads. */
+  @InternalApi
+  public static String name(TaskLog log) {
+    return log.attempt().task().equals(ChainJob.DRIVER) ? DRIVER : log.attempt().task().toString();
   }
 
   /** The text with its control characters spelled out, so that it cannot steer a terminal. */

@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.PipelineStage;
@@ -37,10 +39,23 @@ public final class VersionMark {
   /** Stands before the output of a pipeline's stage, so that 60466c04 refuses it too. */
   private static final String STAGE = "(" + PIPELINES_NEED_UPGRADE + ") ";
 
+  /** Why a cluster refuses a chain or a key while its registry or a worker is of 60466c04. */
+  public static final String BACKGROUND_NEEDS_UPGRADE =
+      "keys, and chains in the background, need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again";
+
+  private static final String BACKGROUND = "(" + BACKGROUND_NEEDS_UPGRADE + ") ";
+
   private VersionMark() {}
 
+  /** Whether a registry of fd3f04f6 refuses the job. */
+  public static boolean isNeeded(JobSpec spec) {
+    return !addIfNeeded(spec).equals(spec);
+  }
+
   static JobSpec addIfNeeded(JobSpec spec) {
-    if (PipelineStage.is(spec)) {
+    if (ChainJob.is(spec) || JobKey.of(spec).isPresent()) {
+      return spec.withOutputFolder(BACKGROUND + spec.outputFolder());
+    } else if (PipelineStage.is(spec)) {
       return spec.withOutputFolder(STAGE + spec.outputFolder());
     } else if (TableWrite.isAskedBy(spec)) {
       return spec.withOutputFolder(MODES + spec.outputFolder());
@@ -54,13 +69,14 @@ public final class VersionMark {
 
   /** An older registry's refusal of a stage, without its words about a wrong path. */
   static String plainRefusal(String text) {
-    return text.contains(STAGE)
-        ? PIPELINES_NEED_UPGRADE
-        : text.contains(MODES) ? MODES_NEED_UPGRADE : text;
+    return Stream.of(BACKGROUND_NEEDS_UPGRADE, PIPELINES_NEED_UPGRADE, MODES_NEED_UPGRADE)
+        .filter(text::contains)
+        .findFirst()
+        .orElse(text);
   }
 
   public static JobSpec remove(JobSpec spec) {
-    for (String mark : List.of(STAGE, MODES, TABLES)) {
+    for (String mark : List.of(BACKGROUND, STAGE, MODES, TABLES)) {
       if (spec.outputFolder().startsWith(mark)) {
         return spec.withOutputFolder(spec.outputFolder().substring(mark.length()));
       }

@@ -23,7 +23,8 @@ import org.apache.pekko.actor.Cancellable;
  * Plays whole runs of MapReduce, each decided by a seed: the real registry, coordinators, workers
  * and engine, and all that can go wrong. Jobs come while it does; then, in quiet, each must end,
  * with the output of its sequential run or with its own mistake, and leave nothing behind. After
- * that, {@link TableRuns} change one table under the same faults.
+ * that, {@link TableRuns} change one table under the same faults, and {@link ChainRuns} lose their
+ * drivers.
  */
 public final class MapReduceSimulation implements Simulation<CountedReport> {
 
@@ -131,8 +132,9 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
       trouble(run);
       quiet(run);
       Counts tables = new TableRuns(world, OWNERS, run.damage).play();
+      Counts chains = new ChainRuns(world, OWNERS).play();
       awaitCleanUp(run);
-      return report(run, tables);
+      return report(run, tables.plus(chains));
     }
   }
 
@@ -233,14 +235,14 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
         CLEAN_UP);
   }
 
-  private static CountedReport report(Run run, Counts tables) {
+  private static CountedReport report(Run run, Counts later) {
     long done = KINDS.stream().mapToLong(kind -> run.judge.ended(kind, JobPhase.DONE)).sum();
     Counts exercised =
         run.world
             .watch
             .exercised()
             .plus(run.damage.exercised())
-            .plus(tables)
+            .plus(later)
             .with("submissions repeated", run.owners.submissions() - run.judge.jobs().size())
             .with("jobs that failed as they must", run.judge.ended(JobKind.FAILS, JobPhase.FAILED))
             .with("map-only jobs done", run.judge.ended(JobKind.MAP_ONLY, JobPhase.DONE))

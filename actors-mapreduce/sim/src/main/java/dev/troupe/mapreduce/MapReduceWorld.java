@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -107,6 +108,7 @@ final class MapReduceWorld implements AutoCloseable {
   private final Map<String, String> ownSettings = new TreeMap<>();
   private BiFunction<String, RandomGenerator, Duration> durations =
       (node, random) -> Duration.ofMillis(random.nextLong(1, 400));
+  private ChainRuns chains;
   private Function<AttemptId, Duration> delays = attempt -> Duration.ZERO;
 
   /**
@@ -247,8 +249,43 @@ final class MapReduceWorld implements AutoCloseable {
                 context.spawn(
                     JobRegistry.create(settings, clock, network, files, status -> {}), "registry"));
           }
-          return Behaviors.empty();
+          Runnable hostDrivers =
+              () -> {
+                var parts = new ModelDriver.Node(client(context, clock), files, chains);
+                context.watch(context.spawn(ModelDriver.host(network, parts), "drivers"));
+              };
+          if (chains != null) {
+            hostDrivers.run();
+          }
+          return Behaviors.receive(Object.class)
+              .onMessage(
+                  ChainRuns.class,
+                  begun -> {
+                    if (context.getChild("drivers").isEmpty()) {
+                      hostDrivers.run();
+                    }
+                    return Behaviors.same();
+                  })
+              .build();
         });
+  }
+
+  /** From now on each worker's node runs drivers. */
+  void hostDrivers(ChainRuns judge) {
+    chains = judge;
+    workers.stream().map(sim::node).filter(SimNode::isUp).forEach(node -> node.tell(judge));
+  }
+
+  private static MapReduceClient client(ActorContext<?> context, SimulatedNetwork network) {
+    return new MapReduceClient(
+        context.spawn(
+            RequestRepeater.create(
+                MapReduceSettings.of(context.getSystem().settings().config()).client(),
+                network,
+                network,
+                MapReduceWorld::registry,
+                "jobs"),
+            "client"));
   }
 
   private static Optional<Fault> broken(WorkerDisk disk) {
@@ -267,17 +304,7 @@ final class MapReduceWorld implements AutoCloseable {
   private Behavior<?> owner(SimNodeContext world) {
     return Behaviors.<Object>setup(
         context -> {
-          SimulatedNetwork network = new SimulatedNetwork(world);
-          MapReduceClient client =
-              new MapReduceClient(
-                  context.spawn(
-                      RequestRepeater.create(
-                          MapReduceSettings.of(context.getSystem().settings().config()).client(),
-                          network,
-                          network,
-                          MapReduceWorld::registry,
-                          "jobs"),
-                      "client"));
+          MapReduceClient client = client(context, new SimulatedNetwork(world));
           return Behaviors.receive(Object.class)
               .onMessage(
                   Work.class,

@@ -16,6 +16,9 @@ final class Rule {
   static final String WHOLE_COMMIT = "a table changes only by all that one run has written";
   static final String EFFECT_ONCE = "a run, and all runs with one key, take effect once";
   static final String ONE_VERSION = "a reader of a table sees it as it was at one moment";
+  static final String CHAIN_ENDS = "a chain ends with its whole output, or is killed and has none";
+  static final String ONE_DRIVER = "a driver that has a successor is refused everything";
+  static final String STEP_ONCE = "a finished step of a chain does not run again";
 
   private Rule() {}
 }

@@ -8,7 +8,6 @@ import dev.troupe.testkit.sim.UsualFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
@@ -21,9 +20,7 @@ final class TableRuns {
 
   private static final Duration FAULTS = Duration.ofSeconds(4);
   private static final Duration RUN_EVERY = Duration.ofMillis(450);
-  private static final Duration ASK_EVERY = Duration.ofMillis(200);
   private static final Duration READ_EVERY = Duration.ofMillis(30);
-  private static final Duration PATIENCE = Duration.ofSeconds(6);
   private static final Duration LAST_RUN = Duration.ofMinutes(2);
 
   private static final List<TableRun.Kind> KINDS =
@@ -32,33 +29,12 @@ final class TableRuns {
               Stream.of(TableRun.Kind.APPEND, TableRun.Kind.APPEND, TableRun.Kind.REPLACE_DAYS))
           .toList();
 
-  /** The owner of one run. */
-  private static final class Owner {
-    final TableRun run;
-    final SimNode node;
-    final int since;
-    final boolean kills;
-
-    /** The job that does the work, once that is known. */
-    String job;
-
-    Duration asked;
-    boolean done;
-
-    Owner(TableRun run, SimNode node, int since, boolean kills) {
-      this.run = run;
-      this.node = node;
-      this.since = since;
-      this.kills = kills;
-    }
-  }
-
   private final MapReduceWorld world;
   private final Sim sim;
   private final List<String> nodes;
   private final WorkerDamage damage;
   private final TableJudge judge;
-  private final List<Owner> owners = new ArrayList<>();
+  private final List<RunOwner> owners = new ArrayList<>();
   private boolean reads;
   private long listings;
   private long conflicts;
@@ -80,7 +56,7 @@ final class TableRuns {
   Counts play() {
     List<Cancellable> lookers =
         List.of(
-            sim.every(ASK_EVERY, () -> owners.forEach(this::ask)),
+            sim.every(RunOwner.ASK_EVERY, () -> owners.forEach(RunOwner::ask)),
             sim.every(READ_EVERY, this::read));
     UsualFaults faults = UsualFaults.begin(sim);
     List<Cancellable> events =
@@ -92,7 +68,7 @@ final class TableRuns {
     faults.stop();
     world.trouble.heal();
     sim.runUntil(
-        "every run on the table ends", () -> owners.stream().allMatch(one -> one.done), LAST_RUN);
+        "every run on the table ends", () -> owners.stream().allMatch(RunOwner::isDone), LAST_RUN);
     lookers.forEach(Cancellable::cancel);
     return Counts.NONE
         .with("appends to a table", judge.commits(WriteMode.APPEND))
@@ -117,43 +93,18 @@ final class TableRuns {
   private void want(TableRun run, boolean kills) {
     judge.expect(run);
     SimNode node = sim.node(nodes.get(owners.size() % nodes.size()));
-    owners.add(new Owner(run, node, judge.version(), kills));
-  }
-
-  private void ask(Owner owner) {
-    boolean waits = owner.asked != null && sim.now().minus(owner.asked).compareTo(PATIENCE) < 0;
-    if (owner.done || waits || !owner.node.isUp()) {
-      return;
-    }
-    owner.asked = sim.now();
-    MapReduceWorld.ask(
-        owner.node,
-        client -> {
-          if (owner.job == null) {
-            return client.submit(owner.run.id(), owner.run.spec());
-          }
-          return owner.kills && sim.random().nextInt(4) == 0
-              ? client.kill(owner.job)
-              : client.status(owner.job);
-        },
-        (status, failure) -> heard(owner, status, failure));
-  }
-
-  private void heard(Owner owner, JobStatus status, Throwable failure) {
-    owner.asked = null;
-    if (failure != null) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-      if (!(cause instanceof JobRefusedException refused) || !refused.mayAskAgain()) {
-        sim.found(Rule.ACCEPTED, "%s: %s".formatted(owner.run.kind(), cause));
-      }
-      return;
-    }
-    owner.job = status.job();
-    if (status.phase().isLast() && !owner.done) {
-      owner.done = true;
-      conflicts += TableJudge.isConflict(owner.run, status.error()) ? 1 : 0;
-      judge.ended(status, owner.since);
-    }
+    int since = judge.version();
+    owners.add(
+        new RunOwner(
+            sim,
+            node,
+            run.id(),
+            run.spec(),
+            job -> kills && sim.random().nextInt(4) == 0,
+            status -> {
+              conflicts += TableJudge.isConflict(run, status.error()) ? 1 : 0;
+              judge.ended(status, since);
+            }));
   }
 
   private void read() {

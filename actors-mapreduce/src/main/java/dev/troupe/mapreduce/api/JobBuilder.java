@@ -87,7 +87,8 @@ public final class JobBuilder {
       Map<String, String> parameters,
       Optional<String> jar) {
     JobBuilder builder = new JobBuilder(new Parameters(parameters));
-    builder.name = job.getClass().getSimpleName();
+    // A lambda has another name in each JVM, and a replayed step must be the same job.
+    builder.name = job.getClass().getSimpleName().replaceFirst("\\$\\$Lambda.*", "");
     try {
       job.define(builder);
       builder.translateParameters();

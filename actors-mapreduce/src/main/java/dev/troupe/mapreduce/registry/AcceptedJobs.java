@@ -82,6 +82,18 @@ public final class AcceptedJobs {
     return new JobAccepted(job, InputNotes.notedAsFormer(spec), splits, millis);
   }
 
+  /** A registry of 60466c04 that takes over fails a chain, as it does a pipeline's stage. */
+  static JobAccepted ofChain(String chain, JobSpec spec, long millis) {
+    JobSpec stored = needingUpgrade(withReducers(spec, NO_REDUCER, 1));
+    return new JobAccepted(
+        chain,
+        stored,
+        FOR_OLD_COORDINATORS,
+        millis,
+        JobFormat.PIPELINES,
+        pack(FOR_OLD_COORDINATORS));
+  }
+
   /** Workers refuse an order for such a job unless it is in the current format. */
   private static JobSpec needingUpgrade(JobSpec job) {
     Map<String, String> parameters = new TreeMap<>(job.parameters());

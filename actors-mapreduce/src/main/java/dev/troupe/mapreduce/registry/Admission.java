@@ -3,19 +3,30 @@ package dev.troupe.mapreduce.registry;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobFingerprint;
+import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
+import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
+import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.RegisteredJob;
 import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.chain.JobKey;
+import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.PipelineStage;
+import dev.troupe.mapreduce.task.files.GivenInputs;
 import dev.troupe.net.NodeClock;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -34,6 +45,9 @@ public final class Admission {
    * @param again whether the same request may succeed later
    */
   public record Refuse(boolean again, String why) implements Decision {}
+
+  /** The work is that of this job, which has its key. */
+  public record Join(String job) implements Decision {}
 
   private final MapReduceSettings.Limits limits;
   private final NodeClock clock;
@@ -57,16 +71,59 @@ public final class Admission {
     if (workers.areAwaited()) {
       return Optional.of("no worker has reported yet");
     }
-    return state.waiting() + planning.size() >= limits.waitingJobs()
+    if (ChainJob.chainOf(job).isPresent()) {
+      return Optional.empty(); // the chains that wait may wait for this one
+    }
+    long chains = state.chains().values().stream().filter(RegisteredChain::waits).count();
+    return state.waiting() + chains + planning.size() >= limits.waitingJobs()
         ? Optional.of("too many jobs wait already")
         : Optional.empty();
   }
 
+  /** Decides by the job's key; empty if it has none, or is the first with it. */
+  public static Optional<Decision> byKey(RegistryState state, Submit submit) {
+    JobSpec spec = VersionMark.remove(submit.spec());
+    return JobKey.of(spec).flatMap(key -> byKey(state, key, spec));
+  }
+
+  private static Optional<Decision> byKey(RegistryState state, JobKey key, JobSpec spec) {
+    Optional<Map.Entry<String, JobKey>> holder = state.holder(key.name());
+    if (holder.isEmpty()) {
+      return key.mistake()
+          .or(() -> spec.inputs().isEmpty() ? Optional.of(JobKey.UNUSED) : Optional.empty())
+          .map(why -> new Refuse(false, why));
+    }
+    String job = holder.get().getKey();
+    if (state.jobs().containsKey(job) && state.jobs().get(job).killed()) {
+      // It may still commit, so it is not known yet whether the work has to run anew.
+      return Optional.of(new Refuse(true, "the job " + job + " has this key, and is being killed"));
+    }
+    Optional<String> conflict = key.conflict(job, holder.get().getValue());
+    return Optional.of(conflict.isPresent() ? new Refuse(false, conflict.get()) : new Join(job));
+  }
+
+  /** A chain's driver looks at its inputs and its output. */
+  private Decision decideChain(RegistryState state, Submit submit, JobSpec spec) {
+    String job = submit.job();
+    if (ChainJob.chainOf(ChainJob.stepId(job, 1)).isEmpty()
+        || !JobPaths.isId(ChainJob.stepId(job, Integer.MAX_VALUE))) {
+      return new Refuse(false, "a chain cannot have the id " + job);
+    } else if (workers.anyLacksPipelines()) {
+      return new Refuse(false, VersionMark.BACKGROUND_NEEDS_UPGRADE);
+    }
+    JobAccepted chain = AcceptedJobs.ofChain(job, spec, clock.wallMillis());
+    return ifRoom(state, submit, chain);
+  }
+
   public CompletionStage<JobPlan> plan(Submit submit) {
     planning.add(submit.job());
+    JobSpec spec = GivenInputs.restored(JobKey.withDigest(VersionMark.remove(submit.spec())));
+    if (ChainJob.is(spec)) {
+      return CompletableFuture.completedFuture(new JobPlan(spec, List.of(), false, ""));
+    }
     return JobPlan.of(
         submit.job(),
-        VersionMark.remove(submit.spec()),
+        spec,
         files,
         limits,
         new InputPlan.Workers(workers.slots(), workers.anyIsOld()));
@@ -91,6 +148,14 @@ public final class Admission {
    * @param failure of the planning; null if there is a plan
    */
   public Decision decide(RegistryState state, Submit submit, JobPlan plan, Throwable failure) {
+    Optional<Decision> keyed = byKey(state, submit);
+    if (keyed.isPresent()) {
+      return keyed.get();
+    }
+    Optional<String> chain = ChainJob.chainOf(submit.job());
+    if (chain.isPresent() && chain.map(state.chains()::get).filter(it -> !it.commits()).isEmpty()) {
+      return new Refuse(false, ChainJob.STALE);
+    }
     if (failure != null) {
       return new Refuse(!JobFilesException.isLasting(failure), JobFilesException.text(failure));
     }
@@ -101,15 +166,44 @@ public final class Admission {
       return new Refuse(false, VersionMark.PIPELINES_NEED_UPGRADE);
     }
     String output = plan.spec().outputFolder();
-    if (state.jobs().values().stream()
-        .anyMatch(other -> isInTheWay(other.accepted().spec(), plan.spec()))) {
+    if (state.underWay().anyMatch(other -> isInTheWay(other.spec(), plan.spec()))) {
       return new Refuse(false, "another job writes to " + output);
+    }
+    if (ChainJob.is(plan.spec())) {
+      return decideChain(state, submit, plan.spec());
     }
     JobAccepted accepted =
         AcceptedJobs.of(
             submit.job(), plan.spec(), plan.splits(), clock.wallMillis(), !plan.anyWorkerOld());
-    return ifRoom(
-        state, accepted.withFingerprint(JobFingerprint.of(VersionMark.remove(submit.spec()))));
+    return ifRoom(state, submit, accepted);
+  }
+
+  /** Deletes the jars and side files of a job that will not run. */
+  public void discard(Submit submit) {
+    String job = submit.job();
+    if (JobPaths.isId(job)) {
+      files.delete(ChainJob.is(submit.spec()) ? ChainJob.folder(job) : JobPaths.folder(job));
+    }
+  }
+
+  /** The new job, and its start if there is a coordinator for it. */
+  public List<OfRegistry> events(RegistryState state, JobAccepted job) {
+    Optional<JobStarted> start = state.waiting() == 0 ? start(state, job) : Optional.empty();
+    return start.isPresent() ? List.of(job, start.get()) : List.of(job);
+  }
+
+  /** The start of the job that has waited longest, if there is a coordinator for it. */
+  public Optional<JobStarted> next(RegistryState state) {
+    return state.jobs().values().stream()
+        .filter(RegisteredJob::waits)
+        .findFirst()
+        .flatMap(job -> start(state, job.accepted()));
+  }
+
+  private Optional<JobStarted> start(RegistryState state, JobAccepted job) {
+    return state.freeCoordinator(limits.jobsAtOnce(), job).stream()
+        .mapToObj(number -> new JobStarted(job.job(), number))
+        .findFirst();
   }
 
   /** Runs on a table that may exist settle their conflicts when they commit. */
@@ -119,15 +213,16 @@ public final class Admission {
             || WriteMode.of(job.parameters()) == WriteMode.FAIL);
   }
 
-  private static Decision ifRoom(RegistryState state, JobAccepted accepted) {
+  private static Decision ifRoom(RegistryState state, Submit submit, JobAccepted job) {
+    JobAccepted accepted =
+        job.withFingerprint(JobFingerprint.of(VersionMark.remove(submit.spec())));
     long bytes = AcceptedJobs.bytes(accepted);
     if (bytes > AcceptedJobs.MOST_BYTES) {
       return new Refuse(
           false,
           "the list of the job's splits is too long to store: take fewer files, or shorter paths");
     }
-    long others =
-        state.jobs().values().stream().mapToLong(job -> AcceptedJobs.bytes(job.accepted())).sum();
+    long others = state.underWay().mapToLong(AcceptedJobs::bytes).sum();
     return others + bytes > AcceptedJobs.MOST_BYTES_OF_ALL
         ? new Refuse(true, "too many large jobs wait already")
         : new Accept(accepted);

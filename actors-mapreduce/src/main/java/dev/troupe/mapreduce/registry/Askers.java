@@ -5,22 +5,20 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The latest requests for the status of each job that has not ended. The registry answers them once
  * more at the job's end, so whoever waits for that hears of it before repeating the request. A
  * client ignores a second answer that it does not wait for.
  */
-@InternalApi
-public final class Askers {
+final class Askers {
 
   /** For each job. One that is pushed out learns of the end when it asks again. */
   static final int MOST = 16;
 
   private final Map<String, Set<AskJob>> byJob = new HashMap<>();
 
-  public void add(AskJob ask) {
+  void add(AskJob ask) {
     Set<AskJob> latest = byJob.computeIfAbsent(ask.job(), job -> new LinkedHashSet<>());
     latest.remove(ask);
     latest.add(ask);
@@ -30,12 +28,12 @@ public final class Askers {
   }
 
   /** Forgets them. */
-  public Set<AskJob> take(String job) {
+  Set<AskJob> take(String job) {
     Set<AskJob> latest = byJob.remove(job);
     return latest == null ? Set.of() : latest;
   }
 
-  public void clear() {
+  void clear() {
     byJob.clear();
   }
 }

@@ -4,9 +4,15 @@ import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobRegistry;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
+import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
+import dev.troupe.mapreduce.MapReduceEvent.JobKilled;
+import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
 import dev.troupe.mapreduce.RegisteredJob;
 import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.TaskCount;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,10 +66,80 @@ public final class JobStatuses {
         endedMillis);
   }
 
+  /** The events that kill a job. One that waits has no coordinator to end it. */
+  public static List<OfRegistry> killing(RegisteredJob job, long now) {
+    String id = job.accepted().job();
+    return job.waits()
+        ? List.of(new JobKilled(id), new JobEnded(id, of(job, JobPhase.FAILED, now)))
+        : List.of(new JobKilled(id));
+  }
+
+  /** A chain stands as its latest step does. Until it has one, its driver is its only worker. */
+  public JobStatus of(RegistryState state, RegisteredChain chain) {
+    JobSpec spec = chain.accepted().spec();
+    int number = chain.lastStep();
+    if (number == 0) {
+      TaskCount none = new TaskCount(0, 0, 0, 0);
+      return new JobStatus(
+          chain.id(),
+          spec.name(),
+          spec.outputFolder(),
+          JobPhase.WAITING,
+          none,
+          none,
+          chain.waits() ? 0 : 1,
+          0,
+          new TreeMap<>(),
+          "",
+          chain.accepted().millis(),
+          0);
+    }
+    JobStatus step =
+        chain
+            .steps()
+            .get(number)
+            .ended()
+            .orElseGet(() -> of(state.jobs().get(ChainJob.stepId(chain.id(), number))));
+    String name =
+        ChainJob.namesStep(step)
+            ? step.name()
+            : "%s, step %s: %s".formatted(spec.name(), number, step.name());
+    return ofChain(
+        chain, step, name, step.phase().isLast() ? JobPhase.REDUCING : step.phase(), "", 0);
+  }
+
+  static JobStatus ended(RegisteredChain chain, JobStatus result, long now) {
+    return ofChain(chain, result, result.name(), result.phase(), result.error(), now);
+  }
+
+  private static JobStatus ofChain(
+      RegisteredChain chain,
+      JobStatus step,
+      String name,
+      JobPhase phase,
+      String error,
+      long endedMillis) {
+    JobAccepted accepted = chain.accepted();
+    return new JobStatus(
+        chain.id(),
+        name,
+        accepted.spec().outputFolder(),
+        phase,
+        step.maps(),
+        step.reduces(),
+        step.workers(),
+        step.failures(),
+        step.counters(),
+        error,
+        accepted.millis(),
+        endedMillis);
+  }
+
   /** The latest first; without what makes a long list large. */
   public List<JobStatus> all(RegistryState state) {
     List<JobStatus> all = new ArrayList<>();
     List.copyOf(state.jobs().values()).forEach(job -> all.add(0, of(job).inShort()));
+    state.chains().values().forEach(chain -> all.add(0, of(state, chain).inShort()));
     state.ended().descendingIterator().forEachRemaining(ended -> all.add(ended.inShort()));
     return all;
   }

@@ -67,6 +67,10 @@ public final class KnownWorkers {
     return reports().stream().anyMatch(report -> report.format() < JobFormat.CURRENT);
   }
 
+  boolean anyLacksPipelines() {
+    return reports().stream().anyMatch(report -> report.format() < JobFormat.PIPELINES);
+  }
+
   /** Whether there are workers, but none of them can run a pipeline. */
   boolean allLackPipelines() {
     List<WorkerReport> all = reports();

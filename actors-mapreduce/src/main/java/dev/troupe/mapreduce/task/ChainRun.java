@@ -48,6 +48,11 @@ public final class ChainRun implements Steps {
     /** Makes a small file. */
     void write(String path, byte[] bytes) throws InterruptedException;
 
+    /** The other bytes that a file has kept, because an earlier run of this chain has made it. */
+    default Optional<byte[]> writtenEarlier(String path) {
+      return Optional.empty();
+    }
+
     /** The absolute path of the chain's output. */
     String output();
 
@@ -142,7 +147,8 @@ public final class ChainRun implements Steps {
     begun = true;
   }
 
-  private JobStatus statusOf(Step step) {
+  /** How a step has ended that the chain has not deleted. */
+  public JobStatus statusOf(Step step) {
     if (step == null || !kept.containsKey(step.folder())) {
       throw new InvalidJobException("the chain names a step that it has not run, or has deleted");
     }

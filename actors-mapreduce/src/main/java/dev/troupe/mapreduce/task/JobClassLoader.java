@@ -58,6 +58,7 @@ public final class JobClassLoader extends URLClassLoader {
 
   private static boolean isShared(String name) {
     return name.startsWith("dev.troupe.kryo.")
+        || name.equals("dev.troupe.mapreduce.cluster.driver.DriverTask")
         || (name.startsWith("dev.troupe.mapreduce.")
             && !name.startsWith("dev.troupe.mapreduce.cluster."));
   }

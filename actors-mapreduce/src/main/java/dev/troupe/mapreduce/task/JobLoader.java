@@ -137,6 +137,12 @@ public final class JobLoader implements AutoCloseable {
         });
   }
 
+  /** Warns at a chain's submission, since nobody may read what its driver prints. */
+  @InternalApi
+  public void warnOfChain(JobSpec chain) {
+    ParameterWarnings.of(chain).forEach(this::warnOnce);
+  }
+
   private void warnOfParameters(JobSpec spec) {
     ParameterWarnings.of(spec).forEach(this::warnOnce);
     if (!described) { // the later steps of a chain inherit its parameters, and read other files

@@ -24,7 +24,7 @@ final class ParameterWarnings {
   private static final String OURS =
       """
       job.reducers job.split-bytes job.attempts job.silence-seconds job.limit-seconds
-      job.heap-megabytes job.skip-bad-records job.check-classes record.max-bytes input.kind
+      job.key job.heap-megabytes job.skip-bad-records job.check-classes record.max-bytes input.kind
       input.field input.reader input.encoding input.malformed input.unpack
       input.max-unpacked-bytes input.share-tasks input.ignore-table-log output.types-like
       output.compression csv.header csv.separator
@@ -63,7 +63,7 @@ final class ParameterWarnings {
   /** Set by Troupe itself, or followed by a name of the user's. */
   private static final Pattern OPEN =
       Pattern.compile(
-          "job\\.(output|file|folder|library|mapper|input|group|join|needs|convert|stage)[.-].*|output\\.type\\..*|stream\\.env\\..*");
+          "job\\.(output|file|folder|library|mapper|input|group|join|needs|convert|stage|chain|key)[.-].*|output\\.type\\..*|stream\\.env\\..*");
 
   private static final Pattern OUR_GROUP = Pattern.compile("(job|csv|input|output|record)\\..*");
   private static final Pattern RESERVED =

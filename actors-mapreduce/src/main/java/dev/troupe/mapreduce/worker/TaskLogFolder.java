@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.TaskLog;
 import dev.troupe.mapreduce.TaskLogs;
+import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.scratch.FileBytes;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -108,8 +110,19 @@ public final class TaskLogFolder {
     }
   }
 
-  /** The logs of a job, or of one of its tasks, by task and attempt. */
+  /** The logs of a job, or of one of its tasks, by task and attempt. A chain has its steps' too. */
   List<TaskLog> list(String node, String job, Optional<TaskId> wanted) {
+    Stream<String> steps =
+        filesIn(root.toFile()).stream()
+            .map(File::getName)
+            .filter(name -> ChainJob.chainOf(name).equals(Optional.of(job)));
+    return Stream.concat(Stream.of(job), steps)
+        .flatMap(one -> ownLogs(node, one, wanted).stream())
+        .sorted(TaskLog.ORDER)
+        .toList();
+  }
+
+  private List<TaskLog> ownLogs(String node, String job, Optional<TaskId> wanted) {
     List<TaskLog> logs = new ArrayList<>();
     for (File file : JobPaths.isId(job) ? filesIn(root.resolve(job).toFile()) : List.<File>of()) {
       Matcher name = NAME.matcher(file.getName());
@@ -119,7 +132,7 @@ public final class TaskLogFolder {
         logs.add(new TaskLog(node, attempt, file.length()));
       }
     }
-    logs.sort(TaskLog.ORDER);
+
     return logs;
   }
 

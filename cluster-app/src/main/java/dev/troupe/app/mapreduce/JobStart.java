@@ -5,13 +5,18 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;
 import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.cluster.JobAttachments;
 import dev.troupe.mapreduce.cluster.JobSubmission;
+import dev.troupe.mapreduce.cluster.KeyedWork;
+import dev.troupe.mapreduce.commit.Unconfirmed;
+import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.files.GivenInputs;
 import dev.troupe.mapreduce.task.files.PathPattern;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +66,8 @@ public final class JobStart {
   }
 
   /**
-   * Starts a job.
+   * Starts a job, or a chain that the cluster drives. With {@code job.key} it may return earlier
+   * work instead.
    *
    * @param loader has the request's jars
    * @param sideFiles local files, by their names
@@ -83,13 +89,28 @@ public final class JobStart {
       Map<String, String> parameters,
       Consumer<String> named) {
     try {
+      JobSubmission submission = submission(request, loader, sideFiles);
+      KeyedWork work =
+          KeyedWork.of(
+              request.job(),
+              request.inputs(),
+              request.output(),
+              parameters,
+              submission.attachments());
+      Optional<JobStatus> joined = work.join(submission.registry());
+      if (joined.isPresent()) {
+        return joined.get();
+      }
+      Optional<Chain> chain = loader.chain(request.job());
       JobSubmission.Prepared job =
-          submission(request, loader, sideFiles)
-              .prepare(
+          chain.isPresent()
+              ? submission.prepare(
+                  chain.get().getClass(), request.inputs(), request.output(), work.parameters())
+              : submission.prepare(
                   loader.job(request.job()),
                   request.inputs(),
                   request.output(),
-                  parameters,
+                  work.parameters(),
                   this::expanded);
       named.accept(job.id());
       return client.submit(job.id(), job.spec());
@@ -98,15 +119,38 @@ public final class JobStart {
     }
   }
 
+  /** The parameters of a command that waits for its run, and then calls {@link #confirm}. */
+  @InternalApi
+  public Map<String, String> unconfirmed(
+      JobRequest request, Map<String, Path> sideFiles, Map<String, String> parameters) {
+    if (WriteMode.of(parameters) != WriteMode.APPEND) {
+      return parameters;
+    }
+    String work = KeyedWork.code(request.job(), new JobAttachments(request.jars(), sideFiles));
+    try {
+      return Unconfirmed.marked(new JobClientFiles(client), work, request.inputs(), parameters);
+    } catch (CompletionException e) {
+      throw unwrapped(e);
+    }
+  }
+
+  /** The user has been told of the run's success, so the same command will append again. */
+  @InternalApi
+  public void confirm(JobStatus done, Map<String, String> parameters) {
+    Unconfirmed.record(done.outputFolder(), parameters)
+        .ifPresent(path -> GfsConnection.await(new JobClientFiles(client).delete(path)));
+  }
+
   /** The position of an input tells its mapper, so such a job keeps its patterns. */
   private JobSpec expanded(JobSpec spec) {
     if (spec.mapper().equals(MapperInputs.SEVERAL)
-        || spec.inputs().stream().noneMatch(PathPattern::isPattern)) {
+        || spec.inputs().stream().noneMatch(PathPattern::isPattern)
+        || VersionMark.isNeeded(spec)) {
       return spec;
     }
     GfsGlob glob = new GfsGlob(client.connection().files().gfs());
-    return spec.withInputs(
-        spec.inputs().stream().flatMap(path -> glob.forJob(path).stream()).toList());
+    return GivenInputs.expanded(
+        spec, spec.inputs().stream().flatMap(path -> glob.forJob(path).stream()).toList());
   }
 
   /** Runs a chain to its end, and tells how its last step has ended. */

@@ -9,7 +9,7 @@ import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.TaskCount;
-import dev.troupe.mapreduce.task.PipelineStage;
+import dev.troupe.mapreduce.chain.ChainJob;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Shows on standard error how a job goes on, until it has ended. */
 public final class JobWatch {
@@ -31,6 +32,8 @@ public final class JobWatch {
 
   /** How long the node that coordinates may be away before the command gives up. */
   private static final Duration SILENCE = Duration.ofMinutes(10);
+
+  private static final Duration FIRST_STEP = Duration.ofSeconds(30);
 
   private static final int PERCENT = 100;
   private static final int BAR = 10;
@@ -76,14 +79,32 @@ public final class JobWatch {
     }
   }
 
+  /**
+   * Waits a while for a chain's driver, which finds a wrong path or parameter before the first
+   * step. Returns at once for a job, and for a chain that has to wait for a driver.
+   */
+  @InternalApi
+  public JobStatus untilFirstStep(JobStatus first) throws InterruptedException {
+    JobStatus now = first;
+    long began = System.nanoTime();
+    while (now.phase() == JobPhase.WAITING
+        && now.workers() > 0
+        && System.nanoTime() - began < FIRST_STEP.toNanos()) {
+      Thread.sleep(BAR_MILLIS);
+      now = next(now);
+    }
+    return now;
+  }
+
   private JobStatus untilEnd(JobStatus first, BlockingQueue<JobStatus> told)
       throws InterruptedException {
     JobStatus now = first;
-    JobPhase shown = null;
+    String shown = null;
     while (!now.phase().isLast()) {
-      if (now.phase() != shown) {
-        shown = now.phase();
-        screen.line(title(now) + " is " + shown.name().toLowerCase(Locale.ROOT));
+      String line = title(now) + " is " + now.phase().name().toLowerCase(Locale.ROOT);
+      if (!line.equals(shown)) {
+        shown = line;
+        screen.line(line);
       }
       screen.progress(bars(now), text(now));
       JobStatus ended = told.poll(pauseMillis, TimeUnit.MILLISECONDS);
@@ -94,7 +115,7 @@ public final class JobWatch {
   }
 
   private static String title(JobStatus job) {
-    return PipelineStage.of(job).isPresent() ? job.job() + " (" + job.name() + ")" : job.job();
+    return ChainJob.namesStep(job) ? job.job() + " (" + job.name() + ")" : job.job();
   }
 
   /** The job goes on, or waits, while the node that coordinates it starts again. */

@@ -52,7 +52,8 @@ final class LogsJson {
       ObjectNode entry =
           entries
               .addObject()
-              .put("task", log.attempt().task().toString())
+              .put("task", TaskLogs.name(log))
+              .put("step", log.step())
               .put("attempt", log.attempt().attempt())
               .put("node", log.node())
               .put("bytes", log.bytes());

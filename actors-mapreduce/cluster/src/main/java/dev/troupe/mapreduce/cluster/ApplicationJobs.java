@@ -5,15 +5,23 @@ import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
+import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
+import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.japi.Pair;
@@ -27,10 +35,59 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client)
 
   CompletionStage<JobStatus> submit(
       Job job, List<String> inputs, String outputFolder, Map<String, String> parameters) {
+    return joinOrSubmit(
+        () ->
+            KeyedWork.of(
+                job.getClass().getName(), inputs, outputFolder, parameters, JobAttachments.NONE),
+        all -> submission().prepare(job, inputs, outputFolder, all, spec -> spec));
+  }
+
+  CompletionStage<JobStatus> submit(
+      Class<? extends Chain> chain,
+      List<String> inputs,
+      String outputFolder,
+      Map<String, String> parameters) {
+    return joinOrSubmit(
+        () -> KeyedWork.of(chain.getName(), inputs, outputFolder, parameters, JobAttachments.NONE),
+        all -> {
+          JobSubmission submission = submission();
+          var unused =
+              submission.loader().chain(chain.getName()); // refuses what no driver can make
+          return submission.prepare(chain, inputs, outputFolder, all);
+        });
+  }
+
+  private CompletionStage<JobStatus> joinOrSubmit(
+      Supplier<KeyedWork> named, Function<Map<String, String>, JobSubmission.Prepared> prepare) {
+    Supplier<CompletionStage<JobStatus>> begin =
+        () -> {
+          KeyedWork work = named.get();
+          Optional<JobStatus> joined = work.join(this);
+          if (joined.isPresent()) {
+            return CompletableFuture.completedFuture(joined.get());
+          }
+          JobSubmission.Prepared ready = prepare.apply(work.parameters());
+          return client.submit(ready.id(), ready.spec());
+        };
     return CompletableFuture.supplyAsync(
-            () -> submission().prepare(job, inputs, outputFolder, parameters, spec -> spec),
-            system.dispatchers().lookup(DispatcherSelector.blocking()))
-        .thenCompose(ready -> client.submit(ready.id(), ready.spec()));
+            begin, system.dispatchers().lookup(DispatcherSelector.blocking()))
+        .thenCompose(begun -> begun);
+  }
+
+  /** The cluster makes the chain anew from its class, so an object's state would be lost. */
+  CompletionStage<JobStatus> runWithKey(
+      Chain chain, List<String> inputs, String outputFolder, Map<String, String> parameters) {
+    boolean hasState =
+        Stream.<Class<?>>iterate(chain.getClass(), Objects::nonNull, Class::getSuperclass)
+            .flatMap(type -> Stream.of(type.getDeclaredFields()))
+            .anyMatch(field -> !Modifier.isStatic(field.getModifiers()));
+    if (hasState) {
+      return CompletableFuture.failedFuture(
+          new InvalidJobException(
+              "a chain with a key is made anew on a worker, without this object's fields: pass its class to submit, and its values as parameters"));
+    }
+    return submit(chain.getClass(), inputs, outputFolder, parameters)
+        .thenCompose(begun -> client.whenEnded(begun.job()));
   }
 
   @Override

@@ -8,6 +8,8 @@ import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.cluster.driver.DriverTask;
 import dev.troupe.mapreduce.commit.ChainOutput;
 import dev.troupe.mapreduce.leftover.FolderLease;
 import dev.troupe.mapreduce.task.ChainRun;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
@@ -67,13 +70,39 @@ public record JobSubmission(
     String id = JobPreparation.newId(job.getClass().getName());
     String folder = JobPaths.folder(id);
     JobSpec spec = adjust.apply(describe(job, inputs, output, parameters, folder));
+    return new Prepared(id, uploaded(folder, () -> withBounds(spec)));
+  }
+
+  /** Describes a chain that the cluster is to run, and brings its attachments into GFS. */
+  public Prepared prepare(
+      Class<? extends Chain> chain,
+      List<String> inputs,
+      String output,
+      Map<String, String> parameters) {
+    if (!output.startsWith("/")) {
+      throw new InvalidJobException("the output must be the path of a folder, not " + output);
+    }
+    String id = JobPreparation.newId(chain.getName());
+    String folder = ChainJob.folder(id);
+    JobSpec spec =
+        DriverTask.describeChain(
+            chain,
+            inputs,
+            output,
+            attachments.parameters(folder, parameters),
+            attachments.jar(folder));
+    loader.warnOfChain(spec);
+    return new Prepared(id, uploaded(folder, () -> spec));
+  }
+
+  private JobSpec uploaded(String folder, Supplier<JobSpec> then) {
     if (attachments.equals(JobAttachments.NONE)) {
-      return new Prepared(id, withBounds(spec));
+      return then.get();
     }
     FolderLease lease = FolderLease.hold(files, folder, FolderLease.RENEWAL);
     try (lease) {
       attachments.upload(files, folder);
-      return new Prepared(id, withBounds(spec));
+      return then.get();
     } catch (RuntimeException e) {
       // The registry would wait until the folder counts as abandoned.
       cleanUp(files.delete(folder), "delete " + folder);
@@ -87,7 +116,8 @@ public record JobSubmission(
         job, inputs, output, attachments.parameters(folder, parameters), attachments.jar(folder));
   }
 
-  private JobSpec withBounds(JobSpec spec) {
+  /** The job with the bounds that its partitioner needs, if any. */
+  public JobSpec withBounds(JobSpec spec) {
     return loader.call(
         spec.mapper(),
         () -> {
@@ -124,6 +154,11 @@ public record JobSubmission(
     } finally {
       cleanUp(files.delete(folder), "delete " + folder);
     }
+  }
+
+  /** The files and the commit of a chain whose driver begins the steps itself. */
+  public ChainRun.Backend backend(String folder, ChainOutput table) {
+    return new OnCluster(folder, table, begun -> begun);
   }
 
   private final class OnCluster implements ChainRun.Backend {

@@ -14,6 +14,7 @@ import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.net.NodeClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,9 @@ public final class MapReduceNode implements Extension {
     registry = new RegistryHost(node, gfs, settings);
     worker =
         work.map(
-            own -> new WorkerHost(node, gfs, node.network(), settings, own, registry::address));
+            own ->
+                new WorkerHost(
+                    node, gfs, node.network(), settings, own, registry::address, this::client));
     node.atStop(this::stop);
   }
 
@@ -130,13 +133,34 @@ public final class MapReduceNode implements Extension {
   }
 
   /**
+   * Begins a chain or pipeline that the cluster runs to its end, as one job. Its class must be on
+   * the class path of all workers. After the loss of a node its code runs again, and gets the
+   * results of the steps that have finished; if it asks for other steps then, it fails.
+   *
+   * @param parameters with {@code job.key}, the stage has the status of the work that runs or is
+   *     done under that key, if there is any
+   */
+  public CompletionStage<JobStatus> submit(
+      Class<? extends Chain> chain,
+      List<String> inputs,
+      String outputFolder,
+      Map<String, String> parameters) {
+    return jobs.get().submit(chain, List.copyOf(inputs), outputFolder, Map.copyOf(parameters));
+  }
+
+  /**
    * Runs a chain of jobs on a thread of this member. Unlike a job it does not outlive the member.
-   * Cancelling the stage ends it.
+   * Cancelling the stage ends it. With {@code job.key} it is submitted by its class instead, and
+   * the stage only waits for its end.
    *
    * @return completes with the status of the step that has become the output, or that has failed
    */
   public CompletionStage<JobStatus> run(
       Chain chain, List<String> inputs, String outputFolder, Map<String, String> parameters) {
+    if (parameters.containsKey(JobKey.NAME)) {
+      return jobs.get()
+          .runWithKey(chain, List.copyOf(inputs), outputFolder, Map.copyOf(parameters));
+    }
     return chains.run(
         jobs.get().submission(), chain, List.copyOf(inputs), outputFolder, Map.copyOf(parameters));
   }

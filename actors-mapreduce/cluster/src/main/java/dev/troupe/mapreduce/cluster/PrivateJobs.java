@@ -49,7 +49,7 @@ public final class PrivateJobs implements AutoCloseable {
         MapReduceActors.REGISTRY,
         Props.empty());
     WorkerSettings builtIn = new WorkerSettings(1, ClassPathJobs.BUILT_IN, false);
-    worker = new WorkerHost(node, gfs, network, settings, builtIn, () -> registry);
+    worker = new WorkerHost(node, gfs, network, settings, builtIn, () -> registry, this::client);
     var repeater =
         RequestRepeater.create(settings.client(), clock, network, () -> registry, CLIENT);
     client = new MapReduceClient(system.systemActorOf(repeater, CLIENT, Props.empty()));

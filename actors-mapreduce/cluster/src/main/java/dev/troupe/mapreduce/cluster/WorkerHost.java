@@ -6,18 +6,22 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.MapReduceActors;
+import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.Worker;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.WorkerStatus;
+import dev.troupe.mapreduce.cluster.driver.DriverHost;
 import dev.troupe.mapreduce.scratch.ScratchFiles;
 import dev.troupe.mapreduce.scratch.ScratchGuard;
 import dev.troupe.mapreduce.task.TaskRunner;
+import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.mapreduce.worker.TaskLogFolder;
 import dev.troupe.mapreduce.worker.TaskLogServer;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -45,7 +49,8 @@ final class WorkerHost {
       Network network,
       MapReduceSettings settings,
       WorkerSettings own,
-      Supplier<Address> registry) {
+      Supplier<Address> registry,
+      Supplier<MapReduceClient> client) {
     ActorSystem<?> system = node.system();
     Path folder = node.folder(MapReduceNode.ROLE);
     Executor io = node.diskJobs();
@@ -80,6 +85,24 @@ final class WorkerHost {
         Props.empty());
     system.systemActorOf(
         restarting(TaskLogServer.create(logs, network, io)), "mapreduce-logs", Props.empty());
+    Path drivers = folder.resolve("drivers");
+    try {
+      Folders.delete(drivers);
+    } catch (IOException e) {
+      system.log().warn("Files of a chain's driver are left behind: {}", e.toString());
+    }
+    system.systemActorOf(
+        restarting(
+            DriverHost.create(
+                new DriverHost.Setup(
+                    network,
+                    client,
+                    setup.files(),
+                    runner,
+                    drivers,
+                    settings.heartbeatInterval()))),
+        MapReduceActors.DRIVERS,
+        Props.empty());
     node.announce(MapReduceNode.ROLE);
   }
 

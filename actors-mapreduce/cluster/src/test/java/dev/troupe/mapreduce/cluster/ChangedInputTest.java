@@ -9,12 +9,17 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobBuilder;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.files.GivenInputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.util.ByteString;
@@ -102,6 +107,19 @@ class ChangedInputTest {
 
     assertThat(begun.maps().total()).isBetween(3, 5);
     assertThat(output(begun)).containsExactly("old\t600");
+  }
+
+  @Test
+  void aPatternIsListedAgainAfterItsCommandHasExpandedIt() {
+    write("/days/1", "one\n");
+    write("/days/2", "two\n");
+    JobSpec spec =
+        JobBuilder.describe(
+            new WordCount(), List.of("/days/*"), "/both", Map.of(), Optional.empty());
+    JobSpec outdated = GivenInputs.expanded(spec, List.of("/days/0", "/days/1"));
+
+    assertThat(output(await(jobs.client().submit("outdated", outdated))))
+        .containsExactlyInAnyOrder("one\t1", "two\t1");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.pipeline.run;
 
+import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Steps;
@@ -48,14 +49,17 @@ public final class PipelineRun {
     if (!(steps instanceof ChainRun chain)) {
       throw new InvalidJobException("a pipeline needs the Steps that Troupe gives to a chain");
     }
-    return new PipelineRun(plan, chain).run();
-  }
-
-  private Steps.Step run() throws InterruptedException {
     byte[] bytes = plan.toBytes();
     chain.willWrite(StageJob.writer(plan, chain.parameters()));
-    plan.sources().forEach(this::check);
+    plan.sources().forEach(source -> check(source, chain));
     String path = chain.save(bytes);
+    // All stages see the values that the first driver has captured, such as the time of day.
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    Plan first = chain.backend().writtenEarlier(path).map(it -> Plan.of(it, loader)).orElse(plan);
+    return new PipelineRun(first, chain).run(path);
+  }
+
+  private Steps.Step run(String path) throws InterruptedException {
     Steps.Step last = null;
     for (Stage stage : plan.stages()) {
       checkBroadcasts(stage);
@@ -65,7 +69,11 @@ public final class PipelineRun {
         last = run(stage, path, true);
       }
       done.put(stage.number(), last);
-      count(stage, last, Duration.ofNanos(System.nanoTime() - begun));
+      // A stage that an earlier driver has run takes no time now.
+      JobStatus job = chain.statusOf(last);
+      long here = Duration.ofNanos(System.nanoTime() - begun).toMillis();
+      count(
+          stage, last, Duration.ofMillis(Math.max(here, job.endedMillis() - job.acceptedMillis())));
       deleteUnneeded(stage);
     }
     return chain.summarized(last, plan.name(), summary);
@@ -102,7 +110,7 @@ public final class PipelineRun {
         && ((Destination.Result) stage.end()).foldersBy().isEmpty();
   }
 
-  private void check(Node.Source source) {
+  private static void check(Node.Source source, ChainRun chain) {
     try {
       chain
           .backend()

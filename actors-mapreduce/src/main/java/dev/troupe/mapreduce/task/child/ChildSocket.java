@@ -8,12 +8,14 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Where a node waits for one child JVM: a Unix domain socket in a folder that only the node's user
  * may enter. Both are deleted when the child has connected.
  */
-final class ChildSocket {
+@InternalApi
+public final class ChildSocket {
 
   private final Path path;
   private final ServerSocketChannel server;
@@ -27,7 +29,7 @@ final class ChildSocket {
    * Listens in this folder if it can. A socket's path has about 100 bytes at most, and some file
    * systems have no sockets.
    */
-  static ChildSocket open(Path folder) throws IOException {
+  public static ChildSocket open(Path folder) throws IOException {
     IOException failure = new IOException("no folder takes a Unix domain socket");
     for (Path place :
         List.of(folder, Path.of(System.getProperty("java.io.tmpdir")), Path.of("/tmp"))) {
@@ -56,12 +58,12 @@ final class ChildSocket {
     }
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 
   /** Waits for the child; fails when this is closed. */
-  SocketChannel accept() throws IOException {
+  public SocketChannel accept() throws IOException {
     try {
       return server.accept();
     } finally {
@@ -69,7 +71,7 @@ final class ChildSocket {
     }
   }
 
-  synchronized void close() {
+  public synchronized void close() {
     try {
       server.close();
       Folders.delete(path.getParent());

@@ -19,6 +19,7 @@ final class JobGuard implements AutoCloseable {
   private final CompletableFuture<Void> accepted = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile String job;
+  private volatile boolean joined;
   private volatile boolean ending;
 
   JobGuard(Consumer<String> kill, Consumer<String> say) {
@@ -35,6 +36,17 @@ final class JobGuard implements AutoCloseable {
     accepted.complete(null);
   }
 
+  /** Whether this is another command's job, which Ctrl-C then leaves alone. */
+  boolean joins(String id) {
+    boolean first = job == null;
+    joined = !id.equals(job);
+    job = id;
+    if (first) {
+      Runtime.getRuntime().addShutdownHook(hook);
+    }
+    return joined;
+  }
+
   /** Whether Ctrl-C has come, in which case this guard says what became of the job. */
   boolean isEnding() {
     return ending;
@@ -45,6 +57,12 @@ final class JobGuard implements AutoCloseable {
     ending = true;
     try {
       accepted.get(ACCEPT_LIMIT_SECONDS, TimeUnit.SECONDS);
+      if (joined) {
+        say.accept(
+            "\ntroupe: the job %s goes on, as this command has only joined it: troupe mr kill %s"
+                .formatted(job, job));
+        return;
+      }
       CompletableFuture.runAsync(() -> kill.accept(job), OwnThread::execute)
           .get(KILL_LIMIT_SECONDS, TimeUnit.SECONDS);
       say.accept("\ntroupe: the job " + job + " was ended");

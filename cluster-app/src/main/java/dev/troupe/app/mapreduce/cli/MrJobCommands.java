@@ -15,7 +15,9 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.cluster.JobSubmission;
+import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.jobs.Grep;
 import dev.troupe.mapreduce.jobs.InvertedIndex;
@@ -74,6 +76,13 @@ final class MrJobCommands {
     private String mode;
 
     @Option(
+        names = "--key",
+        paramLabel = "KEY",
+        description =
+            "Your name for this work, such as sales-2026-12-01. A retry with it joins the work that runs or is done.")
+    private String key;
+
+    @Option(
         names = "--file",
         paramLabel = "FILE[#NAME]",
         description =
@@ -97,6 +106,9 @@ final class MrJobCommands {
         parameters.put(WriteMode.PARAMETER, mode);
       }
       SourcesAndTarget.check(spec, request.paths());
+      if (key != null && !key.equals(parameters.computeIfAbsent(JobKey.NAME, name -> key))) {
+        throw new ParameterException(spec.commandLine(), "--key and -D job.key differ; give one");
+      }
       return request;
     }
 
@@ -165,7 +177,12 @@ final class MrJobCommands {
       JobRequest request = checkedRequest();
       try (JobLoader loader = loaderOf(request)) {
         Optional<Chain> chain = loader.chain(request.job());
-        return chain.isPresent()
+        if (!background) {
+          parameters.putAll(new JobStart(client).unconfirmed(request, sideFiles(), parameters));
+        }
+        boolean drivesChain =
+            chain.isPresent() && !background && !parameters.containsKey(JobKey.NAME);
+        return drivesChain
             ? run(client, chain.get(), request, loader)
             : run(client, request, loader);
       }
@@ -173,11 +190,6 @@ final class MrJobCommands {
 
     private int run(JobClient client, Chain chain, JobRequest request, JobLoader loader)
         throws IOException, InterruptedException {
-      if (background) {
-        throw new ParameterException(
-            spec.commandLine(),
-            "this command drives the chain's jobs, so it has no --background; leave that option out");
-      }
       sayPage(client.page().map(JobsPanel::address));
       Thread command = Thread.currentThread();
       CountDownLatch cleanedUp = new CountDownLatch(1);
@@ -186,8 +198,10 @@ final class MrJobCommands {
       try {
         JobSubmission.Watch watch =
             step -> warned(new JobWatch(client, err()).untilEnd(noted(step)), loader);
-        return told(
-            new JobStart(client).run(chain, request, loader, sideFiles(), parameters, watch));
+        JobStatus last =
+            new JobStart(client).run(chain, request, loader, sideFiles(), parameters, watch);
+        boolean hadNoStep = last.counters().containsKey(TableCommit.REPEATED);
+        return confirmed(client, hadNoStep ? noted(last) : last);
       } catch (InterruptedException e) {
         err().println("\ntroupe: the chain was ended");
         err().flush();
@@ -224,12 +238,33 @@ final class MrJobCommands {
         JobStatus begun =
             new JobStart(client)
                 .submit(request, loader, sideFiles(), parameters, guard::submitting);
+        boolean joined = guard.joins(begun.job());
         guard.accepted();
+        if (joined) {
+          sayJoined(begun);
+        }
         noted(begun);
         sayPage(client.page().map(node -> JobsPanel.address(node, begun.job())));
-        JobStatus last = background ? begun : new JobWatch(client, err()).untilEnd(begun);
-        return guard.isEnding() ? ExitCode.FAILED : told(warned(last, loader));
+        JobWatch watch = new JobWatch(client, err());
+        JobStatus last = background ? watch.untilFirstStep(begun) : watch.untilEnd(begun);
+        if (InputNotes.lines(begun.counters()).isEmpty()) {
+          noted(last); // a chain has them only now
+        }
+        return guard.isEnding() ? ExitCode.FAILED : confirmed(client, warned(last, loader));
       }
+    }
+
+    private void sayJoined(JobStatus job) {
+      String how =
+          job.phase().isLast() ? ", and is done; nothing was run" : "; this command joins it";
+      err().println(job.job() + " has the key " + parameters.get(JobKey.NAME) + how);
+    }
+
+    private int confirmed(JobClient client, JobStatus job) throws IOException {
+      int code = told(job);
+      out().flush();
+      new JobStart(client).confirm(job, parameters);
+      return code;
     }
 
     private int told(JobStatus job) throws IOException {

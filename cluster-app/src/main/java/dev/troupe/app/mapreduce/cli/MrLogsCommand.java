@@ -36,7 +36,7 @@ final class MrLogsCommand extends MrBase {
       arity = "0..1",
       paramLabel = "TASK",
       converter = TaskName.class,
-      description = "Only this task, such as map-3 or reduce-00000.")
+      description = "Only this task, such as map-3, reduce-00000, or a chain's driver.")
   TaskId task;
 
   static final class TaskName implements ITypeConverter<TaskId> {
@@ -72,7 +72,7 @@ final class MrLogsCommand extends MrBase {
         .printf(
             Locale.ROOT,
             "==> %s, attempt %d, on %s <==%n",
-            log.attempt().task(),
+            (log.step() == 0 ? "" : "step " + log.step() + ", ") + TaskLogs.name(log),
             log.attempt().attempt(),
             log.node());
     char[] chars = new char[8 << 10];
@@ -118,7 +118,10 @@ final class MrLogsCommand extends MrBase {
       object.writeArrayFieldStart("logs");
       for (TaskLog log : found.logs()) {
         object.writeStartObject();
-        object.writeStringField("task", log.attempt().task().toString());
+        if (log.step() > 0) {
+          object.writeNumberField("step", log.step());
+        }
+        object.writeStringField("task", TaskLogs.name(log));
         object.writeNumberField("attempt", log.attempt().attempt());
         object.writeStringField("node", log.node());
         object.writeFieldName("text");

@@ -9,11 +9,14 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskLogs;
+import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -59,7 +62,7 @@ final class MrStatusCommands {
 
     @Override
     int speak(JobClient client) throws IOException {
-      List<JobStatus> jobs = client.list();
+      List<JobStatus> jobs = withoutSteps(client.list());
       if (json) {
         ArrayNode all = Json.MAPPER.createArrayNode();
         jobs.forEach(job -> all.add(JobJson.of(job)));
@@ -79,6 +82,14 @@ final class MrStatusCommands {
       }
       return ExitCode.OK;
     }
+  }
+
+  /** A chain that the cluster drives stands for its steps. */
+  private static List<JobStatus> withoutSteps(List<JobStatus> jobs) {
+    Set<String> ids = jobs.stream().map(JobStatus::job).collect(Collectors.toSet());
+    return jobs.stream()
+        .filter(job -> ChainJob.chainOf(job.job()).filter(ids::contains).isEmpty())
+        .toList();
   }
 
   /** A command about one job. */

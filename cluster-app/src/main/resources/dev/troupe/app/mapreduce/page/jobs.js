@@ -1,5 +1,6 @@
 // The tab Jobs: #jobs lists them, #jobs?job=ID shows one, and #jobs?job=ID&task=map-3 one task.
-// A pipeline is one entry of the list, and #jobs?pipeline=ID shows its stages, which are jobs.
+// A chain that the cluster drives is a job, whose page lists its steps. A pipeline that its command
+// drives is one entry of the list too, and #jobs?pipeline=ID shows its stages, which are jobs.
 
 import {
   h, badge, bytes, code, count, duration, empty, heading, link, meter, name, note, notice, number,
@@ -31,6 +32,9 @@ function progress(job, kind) {
 }
 
 const stagesOf = (jobs, pipeline) => jobs.filter(job => job.stage?.pipeline === pipeline)
+  .sort((a, b) => Date.parse(a.accepted) - Date.parse(b.accepted));
+
+const stepsOf = (jobs, chain) => jobs.filter(job => job.chain === chain)
   .sort((a, b) => Date.parse(a.accepted) - Date.parse(b.accepted));
 
 const pipelineLink = stage => link('jobs', { pipeline: stage.pipeline }, name(stage.name));
@@ -90,6 +94,7 @@ async function pipeline(id, read) {
 
 function list({ jobs, total }) {
   const rows = jobs.flatMap(job => {
+    if (job.chain) return jobs.some(other => other.job === job.chain) ? [] : [jobRow(job)];
     if (!job.stage) return [jobRow(job)];
     const stages = stagesOf(jobs, job.stage.pipeline);
     return job === stages.at(-1) ? [pipelineRow(stages)] : [];
@@ -128,6 +133,12 @@ function attempts(job, history) {
   ];
 }
 
+function steps(jobs) {
+  return section('Steps', table(['Step', 'Phase', 'Map', 'Reduce', '#Time'], jobs.map(job => [
+    [link('jobs', { job: job.job }, `Step ${job.job.split('-').at(-1)}`), h('small', { class: 'detail' }, name(job.name))],
+    phase(job), progress(job, 'map'), progress(job, 'reduce'), took(job, Date.now())])));
+}
+
 function counters(job) {
   return section('Counters', job.counters.length === 0 ? note('Counters appear when a task is done.')
     : h('dl', { class: 'card counters' }, job.counters.map(([counter, value]) =>
@@ -153,7 +164,7 @@ function logLinks(job, logs) {
 function logText(log, mostBytes) {
   const cut = log.bytes > mostBytes ? `the last ${bytes(mostBytes)} of ` : '';
   return h('figure', {},
-    h('figcaption', { class: 'note' }, `Attempt ${log.attempt} on ${log.node}, ${cut}${bytes(log.bytes)}`),
+    h('figcaption', { class: 'note' }, log.step > 0 && `Step ${log.step}: `, `Attempt ${log.attempt} on ${log.node}, ${cut}${bytes(log.bytes)}`),
     log.text === null ? notice('warn', `${log.node} does not answer.`) : h('pre', { tabindex: 0 }, log.text));
 }
 
@@ -172,19 +183,20 @@ async function latestLogs(query, read, ended) {
   return { ...own.found, asking: own.due === Infinity };
 }
 
-function jobBody(job, history, found) {
+function jobBody(job, history, found, ownSteps) {
+  const parent = job.chain ? link('jobs', { job: job.chain }, job.chain) : job.stage && pipelineLink(job.stage);
   return [
-    heading(separated([link('jobs', {}, 'Jobs'), job.stage && pipelineLink(job.stage), job.job].filter(Boolean), ' / '),
+    heading(separated([link('jobs', {}, 'Jobs'), parent, job.job].filter(Boolean), ' / '),
       phase(job),
       // A stage's output is gone when its pipeline ends.
-      h('small', {}, name(job.name), !job.stage && [' → ',
+      h('small', {}, name(job.name), !parent && [' → ',
         job.phase === 'done' ? link('files', { path: job.output }, name(job.output)) : name(job.output)])),
     tiles(phaseTile(job, 'Map tasks', 'map'), phaseTile(job, 'Reduce tasks', 'reduce'),
       ['Time', took(job, history.now ?? Date.now()), 'accepted ', time(job.accepted)],
       ['Workers', number(job.workers), count(job.failures, 'failed attempt')]),
     // Empty rather than missing, so that what follows keeps its elements when the job fails.
     h('div', {}, failure(job)),
-    h('div', {}, attempts(job, history)),
+    h('div', {}, ownSteps.length > 0 ? steps(ownSteps) : attempts(job, history)),
     counters(job),
     logSection(job, found, all => logLinks(job, all)),
   ];
@@ -209,9 +221,11 @@ export default async function (query, read) {
   const job = await read('job', { job: query.job });
   const [history, found] = await Promise.all([
     orFailure(read('timeline', { job: job.job })), latestLogs(query, read, Boolean(job.ended))]);
+  // A chain has no attempts of its own.
+  const ownSteps = history.attempts?.length === 0 ? stepsOf((await read('list')).jobs, job.job) : [];
   return {
     title: query.task ?? job.job,
     every: job.ended && !found.asking && !history.failure ? ENDED : LIVE,
-    body: query.task ? taskBody(job, query.task, history, found) : jobBody(job, history, found),
+    body: query.task ? taskBody(job, query.task, history, found) : jobBody(job, history, found, ownSteps),
   };
 }

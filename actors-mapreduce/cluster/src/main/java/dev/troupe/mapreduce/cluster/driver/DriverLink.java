@@ -1,0 +1,146 @@
+package dev.troupe.mapreduce.cluster.driver;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.JobRefusedException;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.task.child.Frames;
+import dev.troupe.mapreduce.task.type.Codecs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.Type;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+
+/**
+ * Carries a driver's calls to its node, one at a time. Only a result or a final refusal comes back.
+ * Any other failure ends the driver, so a chain never decides by something that its replay would
+ * not meet.
+ */
+final class DriverLink {
+
+  private enum Answer {
+    RESULT,
+    REFUSED_BY_FILES,
+    REFUSED_BY_REGISTRY,
+    /** The call goes on. */
+    WAIT
+  }
+
+  /** A call that the node has begun. */
+  record Call(Method method, CompletableFuture<?> result) {}
+
+  private final SocketChannel channel;
+
+  DriverLink(SocketChannel channel) {
+    this.channel = channel;
+  }
+
+  /**
+   * The driver's end. Its methods block, and return completed stages.
+   *
+   * @param alive is run now and then while a call waits
+   */
+  <T> T proxy(Class<T> api, Runnable alive) {
+    return api.cast(
+        Proxy.newProxyInstance(
+            api.getClassLoader(),
+            new Class<?>[] {api},
+            (proxy, method, arguments) -> call(method, arguments, alive)));
+  }
+
+  private synchronized CompletionStage<?> call(Method method, Object[] arguments, Runnable alive) {
+    try {
+      write(String.class, method.toString());
+      Type[] types = method.getGenericParameterTypes();
+      for (int i = 0; i < types.length; i++) {
+        write(types[i], arguments[i]);
+      }
+      Answer answer = Answer.WAIT;
+      while (answer == Answer.WAIT) {
+        answer = (Answer) read(Answer.class);
+        alive.run();
+      }
+      if (answer == Answer.RESULT) {
+        return CompletableFuture.completedFuture(read(resultType(method)));
+      }
+      String why = (String) read(String.class);
+      return CompletableFuture.failedFuture(
+          answer == Answer.REFUSED_BY_FILES
+              ? new JobFilesException(true, why, null)
+              : new JobRefusedException(false, why));
+    } catch (IOException e) {
+      throw new UncheckedIOException("the chain's node has ended its driver", e);
+    }
+  }
+
+  /** The node's end: waits for the next call, and begins it. */
+  Call next(DriverNode node, JobFiles files) throws IOException, ReflectiveOperationException {
+    String name = (String) read(String.class);
+    Method method =
+        Stream.of(DriverNode.class, JobFiles.class)
+            .flatMap(api -> Stream.of(api.getMethods()))
+            .filter(one -> one.toString().equals(name))
+            .findFirst()
+            .orElseThrow(() -> new NoSuchMethodException(name));
+    Type[] types = method.getGenericParameterTypes();
+    Object[] arguments = new Object[types.length];
+    for (int i = 0; i < types.length; i++) {
+      arguments[i] = read(types[i]);
+    }
+    Object target = method.getDeclaringClass() == DriverNode.class ? node : files;
+    return new Call(
+        method, ((CompletionStage<?>) method.invoke(target, arguments)).toCompletableFuture());
+  }
+
+  /** Fails at once if the driver has gone. */
+  void sayWait() throws IOException {
+    write(Answer.class, Answer.WAIT);
+  }
+
+  /** Answers a call that has completed, or throws the failure that ends the driver. */
+  void answer(Call call) throws IOException {
+    try {
+      Object result = call.result().join();
+      write(Answer.class, Answer.RESULT);
+      write(resultType(call.method()), result);
+    } catch (CompletionException e) {
+      boolean refused =
+          e.getCause() instanceof JobRefusedException no
+              && !no.mayAskAgain()
+              && !no.getMessage().equals(ChainJob.STALE);
+      if (!refused && !JobFilesException.isLasting(e)) {
+        throw e;
+      }
+      write(Answer.class, refused ? Answer.REFUSED_BY_REGISTRY : Answer.REFUSED_BY_FILES);
+      write(String.class, JobFilesException.text(e));
+    }
+  }
+
+  private static Type resultType(Method method) {
+    return ((ParameterizedType) method.getGenericReturnType()).getActualTypeArguments()[0];
+  }
+
+  private void write(Type type, Object value) throws IOException {
+    if (type != Done.class && type != LongConsumer.class) {
+      new Frames.Writer<>(channel, Codecs.of(type)).write(value);
+    }
+  }
+
+  private Object read(Type type) throws IOException {
+    if (type == LongConsumer.class) {
+      return (LongConsumer) progress -> {};
+    }
+    return type == Done.class
+        ? Done.getInstance()
+        : new Frames.Reader<>(channel, Codecs.of(type)).read();
+  }
+}

@@ -1,0 +1,22 @@
+package dev.troupe.mapreduce.cluster.driver;
+
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceMessage.Drive;
+import dev.troupe.mapreduce.chain.DriverCall;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The calls that a driver has beside those for files. */
+interface DriverNode {
+
+  /** The chain, with its jars on this disk. */
+  record Work(Drive order, List<Path> jars) {}
+
+  CompletionStage<Work> work();
+
+  /** The node adds the driver's fencing token. */
+  CompletionStage<JobStatus> ask(DriverCall call);
+
+  CompletionStage<JobStatus> whenEnded(String step);
+}

@@ -1,0 +1,82 @@
+package dev.troupe.mapreduce;
+
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Submits one run, and follows the job that does its work until that has ended. */
+final class RunOwner {
+
+  static final Duration ASK_EVERY = Duration.ofMillis(200);
+
+  private static final Duration PATIENCE = Duration.ofSeconds(6);
+
+  private final Sim sim;
+  private final SimNode node;
+  private final String id;
+  private final JobSpec spec;
+  private final Predicate<String> killsNow;
+  private final Consumer<JobStatus> ended;
+
+  /** Another's job, if this run has joined it by its key; null until the registry has answered. */
+  private String job;
+
+  private Duration asked;
+  private boolean done;
+
+  RunOwner(
+      Sim sim,
+      SimNode node,
+      String id,
+      JobSpec spec,
+      Predicate<String> killsNow,
+      Consumer<JobStatus> ended) {
+    this.sim = sim;
+    this.node = node;
+    this.id = id;
+    this.spec = spec;
+    this.killsNow = killsNow;
+    this.ended = ended;
+  }
+
+  boolean isDone() {
+    return done;
+  }
+
+  void ask() {
+    boolean waits = asked != null && sim.now().minus(asked).compareTo(PATIENCE) < 0;
+    if (done || waits || !node.isUp()) {
+      return;
+    }
+    asked = sim.now();
+    MapReduceWorld.ask(
+        node,
+        client -> {
+          if (job == null) {
+            return client.submit(id, spec);
+          }
+          return killsNow.test(job) ? client.kill(job) : client.status(job);
+        },
+        this::heard);
+  }
+
+  private void heard(JobStatus status, Throwable failure) {
+    asked = null;
+    if (failure != null) {
+      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      if (!(cause instanceof JobRefusedException refused) || !refused.mayAskAgain()) {
+        sim.found(Rule.ACCEPTED, id + ": " + cause);
+      }
+      return;
+    }
+    job = status.job();
+    if (status.phase().isLast() && !done) {
+      done = true;
+      ended.accept(status);
+    }
+  }
+}

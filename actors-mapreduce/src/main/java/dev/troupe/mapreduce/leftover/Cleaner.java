@@ -1,0 +1,113 @@
+package dev.troupe.mapreduce.leftover;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobPaths;
+import dev.troupe.mapreduce.JobRegistry;
+import dev.troupe.mapreduce.JobRegistry.Cleaning;
+import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.RegistryState;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.net.NodeClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Deletes the folders of ended jobs and of killed commands. It runs in the registry's actor. */
+@InternalApi
+public final class Cleaner {
+
+  /** Its messages to itself, which the registry hands back. */
+  public sealed interface Step {}
+
+  private enum Look implements Step {
+    FOR_ENDED,
+    FOR_ABANDONED
+  }
+
+  /** The folders' names; null if the file system has not told. */
+  private record Found(List<String> names) implements Step {}
+
+  /** When each folder has last changed; null if the file system has not told. */
+  private record Swept(SortedMap<String, Long> changes) implements Step {}
+
+  private final ActorContext<JobRegistry.Command> registry;
+  private final TimerScheduler<JobRegistry.Command> timers;
+  private final JobFiles files;
+  private final FolderSweep sweep;
+  private final Duration againAfter;
+  private final Predicate<String> isPlanning;
+
+  /**
+   * For one registry.
+   *
+   * @param isPlanning whether a job that the state does not have yet is being planned
+   */
+  public Cleaner(
+      ActorContext<JobRegistry.Command> registry,
+      TimerScheduler<JobRegistry.Command> timers,
+      MapReduceSettings settings,
+      NodeClock clock,
+      JobFiles files,
+      Predicate<String> isPlanning) {
+    this.registry = registry;
+    this.timers = timers;
+    this.files = files;
+    this.sweep = new FolderSweep(files, clock, settings.limits().abandonedAfter());
+    this.againAfter = settings.workerTimeout();
+    this.isPlanning = isPlanning;
+  }
+
+  /** Looks for what ended jobs have left behind. */
+  public void tidyUp() {
+    registry.getSelf().tell(new Cleaning(Look.FOR_ENDED));
+  }
+
+  /** Begins to look regularly for what killed commands have left behind. */
+  public void sweepLater() {
+    timers.startSingleTimer(new Cleaning(Look.FOR_ABANDONED), FolderSweep.INTERVAL);
+  }
+
+  public void take(RegistryState state, Step step) {
+    if (step instanceof Found found) {
+      onFound(state, found);
+    } else if (step instanceof Swept swept) {
+      onSwept(state, swept);
+    } else if (step == Look.FOR_ENDED) {
+      registry.pipeToSelf(
+          files.names(JobPaths.ROOT), (names, failure) -> new Cleaning(new Found(names)));
+    } else {
+      registry.pipeToSelf(sweep.look(), (changes, failure) -> new Cleaning(new Swept(changes)));
+    }
+  }
+
+  /** Looks again until nothing is left: a worker may just have been saving something. */
+  private void onFound(RegistryState state, Found found) {
+    List<String> left =
+        found.names() == null
+            ? List.of()
+            : found.names().stream()
+                .filter(name -> state.ended(ChainJob.owner(name)).isPresent())
+                .filter(name -> !state.needsFolder(name))
+                .toList();
+    left.forEach(job -> files.delete(JobPaths.folder(job)));
+    if (found.names() == null || !left.isEmpty()) {
+      registry.scheduleOnce(againAfter, registry.getSelf(), new Cleaning(Look.FOR_ENDED));
+    }
+  }
+
+  private void onSwept(RegistryState state, Swept swept) {
+    sweepLater();
+    if (swept.changes() == null) {
+      sweep.watchAnew();
+      return;
+    }
+    for (String name : sweep.abandoned(swept.changes(), isPlanning.or(state::needsFolder))) {
+      registry.getLog().info("Deleting {}, which its command has abandoned", JobPaths.folder(name));
+      files.delete(JobPaths.folder(name));
+    }
+  }
+}

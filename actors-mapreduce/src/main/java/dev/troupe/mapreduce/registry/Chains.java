@@ -1,0 +1,159 @@
+package dev.troupe.mapreduce.registry;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobPhase;
+import dev.troupe.mapreduce.JobRegistry;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceActors;
+import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
+import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
+import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
+import dev.troupe.mapreduce.MapReduceMessage.Drive;
+import dev.troupe.mapreduce.MapReduceMessage.FromDriver;
+import dev.troupe.mapreduce.MapReduceMessage.Submit;
+import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.RegisteredJob;
+import dev.troupe.mapreduce.RegistryState;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.chain.RegisteredChain;
+import dev.troupe.mapreduce.chain.RegisteredChain.Driver;
+import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Turns the requests and the losses of drivers into the registry's events. */
+@InternalApi
+public final class Chains {
+
+  /**
+   * The registry's work on a request.
+   *
+   * @param events are journaled before the answer
+   * @param answer the id whose status the driver gets; empty if the driver is stale
+   * @param step is submitted, and brings its own answer
+   */
+  public record Outcome(List<OfRegistry> events, Optional<String> answer, Optional<Submit> step) {}
+
+  private final NodeClock clock;
+  private final Network network;
+  private final JobFiles files;
+  private final JobStatuses standing;
+  private final Drivers drivers;
+
+  public Chains(
+      MapReduceSettings settings,
+      NodeClock clock,
+      Network network,
+      JobFiles files,
+      KnownWorkers workers,
+      JobStatuses standing) {
+    this.clock = clock;
+    this.network = network;
+    this.files = files;
+    this.standing = standing;
+    this.drivers = new Drivers(clock, settings, workers);
+  }
+
+  public Outcome onCall(RegistryState state, FromDriver from) {
+    ChainRules.Decision decision = ChainRules.onCall(state, from);
+    if (decision instanceof ChainRules.Stale) {
+      return new Outcome(List.of(), Optional.empty(), Optional.empty());
+    }
+    RegisteredChain chain = state.chains().get(from.job());
+    drivers.heard(chain, from.call());
+    List<OfRegistry> events = List.of();
+    if (decision instanceof ChainRules.Answer answer) {
+      return new Outcome(events, Optional.of(answer.job()), Optional.empty());
+    } else if (decision instanceof ChainRules.Begin step) {
+      Submit submit = new Submit(from.replyTo(), from.id(), step.job(), step.spec());
+      return new Outcome(events, Optional.empty(), Optional.of(submit));
+    } else if (decision instanceof ChainRules.Fail failure) {
+      return new Outcome(fail(state, chain, failure.why()), Optional.empty(), Optional.empty());
+    } else if (decision instanceof ChainRules.Delete delete) {
+      files.delete(delete.folder()); // at the latest it goes with the chain's folder
+    } else if (decision instanceof ChainRules.Commit commit) {
+      events = List.of(JobStarted.of(chain.id(), commit.driver()));
+    } else if (decision instanceof ChainRules.End end) {
+      events = end(state, chain, end.result());
+    }
+    return new Outcome(events, Optional.of(chain.id()), Optional.empty());
+  }
+
+  /** Does nothing once the chain commits, because its output may be in place. */
+  public List<OfRegistry> kill(RegistryState state, RegisteredChain chain) {
+    return chain.commits() ? List.of() : fail(state, chain, JobRegistry.KILLED);
+  }
+
+  private List<OfRegistry> fail(RegistryState state, RegisteredChain chain, String why) {
+    return end(state, chain, standing.of(state, chain).failed(why));
+  }
+
+  /** The step that runs ends with its chain. */
+  private List<OfRegistry> end(RegistryState state, RegisteredChain chain, JobStatus result) {
+    long now = clock.wallMillis();
+    List<OfRegistry> events = new ArrayList<>();
+    RegisteredJob step = state.jobs().get(ChainJob.stepId(chain.id(), chain.lastStep()));
+    if (step != null) {
+      events.addAll(JobStatuses.killing(step, now));
+    }
+    boolean doubtful = chain.commits() && result.phase() == JobPhase.FAILED;
+    JobStatus told = doubtful ? result.failed(result.error() + " (during its commit)") : result;
+    events.add(new JobEnded(chain.id(), JobStatuses.ended(chain, told, now)));
+    return events;
+  }
+
+  /** Gives a driver to each chain that has none or has lost its own, as far as there is room. */
+  public List<OfRegistry> check(RegistryState state) {
+    drivers.keepOnly(state.chains().keySet());
+    Map<String, String> nodes = new TreeMap<>();
+    List<RegisteredChain> needy = new ArrayList<>();
+    for (RegisteredChain chain : state.chains().values()) {
+      if (drivers.needsDriver(chain)) {
+        needy.add(chain);
+      } else {
+        nodes.put(chain.id(), chain.driver().node());
+      }
+    }
+    List<OfRegistry> events = new ArrayList<>();
+    for (RegisteredChain chain : needy) {
+      Optional<String> hopeless = drivers.hopeless(chain);
+      Optional<String> node = drivers.choose(chain, nodes.values());
+      if (hopeless.isPresent()) {
+        events.addAll(fail(state, chain, hopeless.get()));
+      } else if (node.isPresent()) {
+        Driver last = chain.driver();
+        events.add(
+            JobStarted.of(chain.id(), new Driver(last.attempt() + 1, node.get(), last.commits())));
+        drivers.replaced(chain);
+        nodes.put(chain.id(), node.get());
+      }
+    }
+    return events;
+  }
+
+  /** Sends each journaled driver's order, until the driver is heard of. */
+  public void startDrivers(RegistryState state) {
+    for (RegisteredChain chain : state.chains().values()) {
+      Drive order =
+          new Drive(
+              chain.id(),
+              chain.driver().attempt(),
+              chain.accepted().spec(),
+              chain.lastStep(),
+              chain.commits());
+      drivers
+          .toBeStarted(chain)
+          .ifPresent(worker -> network.send(worker.of(MapReduceActors.DRIVERS), order));
+    }
+  }
+
+  /** After a restart of the registry, which has heard no driver meanwhile. */
+  public void beginAnew() {
+    drivers.keepOnly(List.of());
+  }
+}

@@ -1,0 +1,149 @@
+package dev.troupe.mapreduce.registry;
+
+import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.chain.DriverCall;
+import dev.troupe.mapreduce.chain.RegisteredChain;
+import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.net.Address;
+import dev.troupe.net.NodeClock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * Tracks whether each chain's driver lives, and chooses the worker for the next one. It is not
+ * journaled: after a restart each driver has the whole time limit again.
+ */
+final class Drivers {
+
+  /** On each worker, or as many as it has slots. They take none, but each has a JVM. */
+  static final int FOR_A_WORKER = 4;
+
+  /** In a row, each within {@link #SHORT_LIFE} and without a new step. */
+  static final int MOST_LOSSES = 20;
+
+  private static final Duration SHORT_LIFE = Duration.ofMinutes(2);
+
+  private static final class Watch {
+    long begunNanos;
+    long heardNanos;
+    boolean heard;
+    boolean gone;
+    String why = "";
+    int steps;
+    int crashes;
+    int losses;
+  }
+
+  private final NodeClock clock;
+  private final MapReduceSettings settings;
+  private final KnownWorkers workers;
+  private final Map<String, Watch> watches = new HashMap<>();
+
+  Drivers(NodeClock clock, MapReduceSettings settings, KnownWorkers workers) {
+    this.clock = clock;
+    this.settings = settings;
+    this.workers = workers;
+  }
+
+  private Watch of(RegisteredChain chain) {
+    Watch watch = watches.computeIfAbsent(chain.id(), id -> anew(new Watch()));
+    if (watch.steps != chain.lastStep()) {
+      watch.steps = chain.lastStep();
+      watch.crashes = 0;
+      watch.losses = 0;
+    }
+    return watch;
+  }
+
+  private Watch anew(Watch watch) {
+    watch.begunNanos = clock.monotonicNanos();
+    watch.heardNanos = watch.begunNanos;
+    watch.heard = false;
+    watch.gone = false;
+    return watch;
+  }
+
+  /** Takes a request of the chain's current driver. */
+  void heard(RegisteredChain chain, DriverCall call) {
+    Watch watch = of(chain);
+    watch.heard = true;
+    watch.heardNanos = clock.monotonicNanos();
+    boolean crashed = call.kind() == DriverCall.Kind.CRASHED;
+    if (!watch.gone && (crashed || call.kind() == DriverCall.Kind.LOST)) {
+      watch.gone = true;
+      watch.why = call.why();
+      watch.crashes += crashed ? 1 : 0;
+    }
+  }
+
+  boolean needsDriver(RegisteredChain chain) {
+    Watch watch = of(chain);
+    return chain.waits()
+        || watch.gone
+        || clock.monotonicNanos() - watch.heardNanos > settings.workerTimeout().toNanos();
+  }
+
+  /** Why a chain that needs a driver gets no further one; empty if it does. */
+  Optional<String> hopeless(RegisteredChain chain) {
+    Watch watch = of(chain);
+    if (watch.crashes >= chain.accepted().spec().attempts()) {
+      return Optional.of(
+          "the chain's own code has failed %s times: %s".formatted(watch.crashes, watch.why));
+    }
+    String why = watch.gone ? watch.why : "no answer from " + chain.driver().node();
+    return watch.losses >= MOST_LOSSES
+        ? Optional.of("the chain has lost its driver %s times: %s".formatted(watch.losses, why))
+        : Optional.empty();
+  }
+
+  void replaced(RegisteredChain chain) {
+    Watch watch = of(chain);
+    boolean early = watch.heardNanos - watch.begunNanos < SHORT_LIFE.toNanos();
+    watch.losses = early && !chain.waits() ? watch.losses + 1 : 0;
+    anew(watch);
+  }
+
+  /**
+   * The node with the fewest drivers, and if possible not the chain's last one.
+   *
+   * @param taken the node of each other chain's driver
+   */
+  Optional<String> choose(RegisteredChain chain, Collection<String> taken) {
+    if (taken.size() >= settings.limits().jobsAtOnce()) {
+      return Optional.empty();
+    }
+    ToLongFunction<String> drivers = node -> taken.stream().filter(node::equals).count();
+    return present().stream()
+        .filter(worker -> worker.format() >= JobFormat.PIPELINES && worker.slots() > 0)
+        .filter(w -> drivers.applyAsLong(w.worker().node()) < Math.max(FOR_A_WORKER, w.slots()))
+        .map(worker -> worker.worker().node())
+        .min(
+            Comparator.<String, Boolean>comparing(chain.driver().node()::equals)
+                .thenComparingLong(drivers));
+  }
+
+  /** The worker of a driver that has not been heard of yet. */
+  Optional<Address> toBeStarted(RegisteredChain chain) {
+    return of(chain).heard
+        ? Optional.empty()
+        : present().stream()
+            .map(WorkerReport::worker)
+            .filter(worker -> worker.node().equals(chain.driver().node()))
+            .findFirst();
+  }
+
+  private List<WorkerReport> present() {
+    return workers.heardWithin(settings.heartbeatInterval().multipliedBy(2));
+  }
+
+  void keepOnly(Collection<String> chains) {
+    watches.keySet().retainAll(chains);
+  }
+}
