@@ -663,7 +663,7 @@
             <groupId>ch.qos.logback</groupId>
             <artifactId>*</artifactId>
           </exclusion>
-          <!-- jraft brings a later one; and, for TLS over native code, what is not used. -->
+          <!-- jraft brings a later one; and native code that its client does not use. -->
           <exclusion>
             <groupId>commons-io</groupId>
             <artifactId>commons-io</artifactId>

@@ -37,6 +37,12 @@
       <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
+      <!-- Encrypts bulk data at full speed in a new JVM. Without it, Java's TLS does the work. -->
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

@@ -128,6 +128,22 @@ class TroupeScriptTest {
     assertThat(words.contains("<-XX:InlineSmallCode=800>")).isNotEqualTo(compiles);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "node, true",
+    "backup --config admin saved, true",
+    "restore saved --tls, true",
+    "backup saved, false",
+    "backup --config admin --only gfs saved, false",
+    "status --config admin, false"
+  })
+  void javasCipherIsCompiledEarlyWhereItCarriesBulkData(String line, boolean early) {
+    String words = run(top.resolve("troupe"), line.split(" ", -1)).expect(0).out();
+    assertThat(words.contains("CompileThresholdScaling,com.sun.crypto.provider.GHASH::*,"))
+        .isEqualTo(early);
+    assertThat(words.contains("<-XX:TieredStopAtLevel=1>")).isNotEqualTo(early);
+  }
+
   @Test
   void theOperatorsOptionsReplaceTheDefaultHeap() {
     ProcessBuilder script = builder(top.resolve("troupe"), "node");

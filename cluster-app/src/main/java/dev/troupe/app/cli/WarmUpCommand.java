@@ -29,6 +29,7 @@ import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.StatusTable;
 import dev.troupe.app.ops.Waits;
+import dev.troupe.app.setup.TlsWarmUp;
 import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkNodes;
 import dev.troupe.app.zk.ZkTransport;
@@ -101,6 +102,7 @@ final class WarmUpCommand implements Callable<Integer> {
       useFileCommands(file);
       useFrangipani(file);
       useZooKeeper(file);
+      TlsWarmUp.run(system.join(), data, LIMIT);
       WarmUp.run(); // child JVMs use the archive of their node
       WarmUp.tables();
       JobStartWarmUp.run(system.join(), KnownCluster.of(file), () -> useJobCommands(file));

@@ -84,6 +84,16 @@ public final class NodeLauncher {
           "java.lang.invoke.LambdaForm$Name*",
           "java.lang.invoke.MethodType*");
 
+  /**
+   * Only C2 gives Java's AES-GCM the processor's instructions, and a call for each 16 KiB would
+   * make it hot after hundreds of megabytes. S3, WebHDFS and the admin port encrypt with it.
+   */
+  private static final List<String> CIPHERS =
+      Stream.of("GHASH", "GCTR", "CounterMode")
+          .map(name -> "com.sun.crypto.provider." + name + "::*,0.02")
+          .map("-XX:CompileCommand=CompileThresholdScaling,"::concat)
+          .toList();
+
   /** Permits the direct buffers of Artery and Netty, native libraries, and Pekko's Unsafe. */
   private static final List<String> OPENED =
       List.of(
@@ -157,6 +167,7 @@ public final class NodeLauncher {
     all.add("-XX:CompileCommand=quiet");
     // C2 gives up at once, and C1's code stays. "exclude" would leave them to the interpreter.
     HOT_AT_START.forEach(code -> all.add("-XX:CompileCommand=MaxNodeLimit," + code + "::*,1"));
+    all.addAll(CIPHERS);
     Stream.of(given.split("\\s+")).filter(option -> !option.isEmpty()).forEach(all::add);
     all.addAll(OPENED);
     return all;

@@ -104,10 +104,13 @@ final class LaneSockets {
         open.add(channel);
         ChannelPipeline pipeline = channel.pipeline();
         LaneConnection connection = connections.apply(calling);
-        if (tls.isPresent()) {
-          pipeline.addLast(tls.get().handler(calling != null));
-        } else {
+        if (tls.isEmpty()) {
           channel.config().setRecvByteBufAllocator(connection.readingInPlace());
+        } else if (calling != null) {
+          pipeline.addLast(tls.get().calling(calling.peer(), channel.alloc()));
+        } else {
+          InetSocketAddress caller = (InetSocketAddress) channel.remoteAddress();
+          pipeline.addLast(tls.get().answering(caller.getAddress(), channel.alloc()));
         }
         pipeline.addLast(new FlushConsolidationHandler(FLUSH_AFTER, true));
         pipeline.addLast(connection);

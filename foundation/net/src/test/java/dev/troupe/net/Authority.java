@@ -14,18 +14,24 @@ import java.util.List;
 /** Issues certificates by the JDK's keytool, as PEM files in a folder of its own. */
 record Authority(Path folder) {
 
+  private static final String RSA = "-keyalg RSA -keysize 2048";
   private static final String PASSWORD = "only for this test";
 
   static Authority in(Path folder, String name) throws Exception {
     Authority authority = new Authority(Files.createDirectories(folder));
-    authority.keytool("-genkeypair -alias ca -ext bc:c -dname CN=" + name);
+    authority.keytool("-genkeypair -alias ca -ext bc:c -dname CN=" + name + " " + RSA);
     return authority;
   }
 
   /** A certificate for a process of this name, and its key. */
   LaneSettings.Tls issue(String name) throws Exception {
-    keytool("-genkeypair -alias " + name + " -dname CN=" + name + " -signer ca");
-    return files(name);
+    return issue(name, name, RSA);
+  }
+
+  /** Likewise with another kind of key, as options of keytool. */
+  LaneSettings.Tls issue(String alias, String name, String key) throws Exception {
+    keytool("-genkeypair -alias " + alias + " -dname CN=" + name + " -signer ca " + key);
+    return files(alias);
   }
 
   /** The authority's own certificate, for a process with its name. */
@@ -61,7 +67,7 @@ record Authority(Path folder) {
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
     command.addAll(List.of("-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1"));
     command.addAll(List.of(arguments.split(" ")));
-    command.addAll(List.of("-keyalg", "RSA", "-keysize", "2048", "-validity", "2"));
+    command.addAll(List.of("-validity", "2"));
     command.addAll(List.of("-keystore", store().toString(), "-storepass", PASSWORD));
     Path said = folder.resolve("said.txt");
     int status =

@@ -4,13 +4,19 @@ import static dev.troupe.net.Lanes.parcel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.handler.ssl.OpenSslEngine;
+import io.netty.handler.ssl.SslHandler;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -18,6 +24,7 @@ class LaneTlsTest {
 
   @TempDir private static Path folder;
   private static LaneSettings.Tls ours;
+  private static LaneSettings.Tls edwards;
   private static LaneSettings.Tls otherName;
   private static LaneSettings.Tls otherAuthority;
 
@@ -42,6 +49,7 @@ class LaneTlsTest {
   static void issue() throws Exception {
     Authority authority = Authority.in(folder.resolve("ours"), "authority");
     ours = authority.issue("troupe");
+    edwards = authority.issue("edwards", "troupe", "-keyalg Ed25519");
     otherName = authority.issue("circus");
     otherAuthority = Authority.in(folder.resolve("theirs"), "troupe").own();
   }
@@ -67,6 +75,42 @@ class LaneTlsTest {
     client.send(lanes.inboxOf(server), new Parcel(1, new byte[1 << 20], me));
     assertThat(lanes.next().content()).hasSize(1 << 20);
     server.send(me, parcel(2));
+    lanes.awaitParcel(2);
+  }
+
+  private static SSLEngine nextEngine(DataLane caller, DataLane called) {
+    LanePeer peer = LanePeer.of(called.address(""));
+    return caller.tls().orElseThrow().calling(peer, UnpooledByteBufAllocator.DEFAULT).engine();
+  }
+
+  @Test
+  @EnabledOnOs(architectures = {"amd64", "x86_64", "aarch64"})
+  void boringSslEncrypts_unlessTheSettingsChooseCiphers() {
+    DataLane server = server(ours);
+    DataLane client = client("client", ours);
+    client.send(lanes.inboxOf(server), parcel(1));
+    lanes.awaitParcel(1);
+    assertThat(nextEngine(client, server)).isInstanceOf(OpenSslEngine.class);
+    SslHandler answering =
+        server
+            .tls()
+            .orElseThrow()
+            .answering(InetAddress.getLoopbackAddress(), UnpooledByteBufAllocator.DEFAULT);
+    assertThat(answering.engine()).isInstanceOf(OpenSslEngine.class);
+
+    lanes.close();
+    lanes =
+        new Lanes(
+            "pekko.remote.artery.ssl.rotating-keys-engine.enabled-algorithms = [TLS_AES_256_GCM_SHA384]");
+    assertThat(nextEngine(client("choosy", ours), server).getEnabledCipherSuites())
+        .containsExactly("TLS_AES_256_GCM_SHA384");
+  }
+
+  @Test
+  void aKeyThatBoringSslCannotVerifyWorksOnEitherSide() {
+    client("edwards", edwards).send(lanes.inboxOf(server(ours)), parcel(1));
+    lanes.awaitParcel(1);
+    client("rsa", ours).send(lanes.inboxOf(server(edwards)), parcel(2));
     lanes.awaitParcel(2);
   }
 

@@ -2,8 +2,8 @@ package dev.troupe.net.tls;
 
 import com.typesafe.config.Config;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -27,6 +27,7 @@ public final class MutualTls implements SSLEngineProvider {
 
   private final String protocol;
   private final String[] ciphers;
+  private final BiConsumer<SSLEngine, String> refused;
   private final RenewedContext context;
 
   /**
@@ -55,14 +56,24 @@ public final class MutualTls implements SSLEngineProvider {
     Config section = config.getConfig(SECTION);
     this.protocol = section.getString("protocol");
     this.ciphers = section.getStringList("enabled-algorithms").toArray(String[]::new);
+    this.refused = refused;
     this.context =
         new RenewedContext(
             files,
             section.getDuration("ssl-context-cache-ttl"),
-            read -> {
-              Set<String> names = Certificates.names(read.chain().get(0));
-              return new TrustManager[] {new PeerTrust(read.authorities(), names, refused)};
-            });
+            read -> new TrustManager[] {trust(read)});
+  }
+
+  TrustManager trust(Credentials own) {
+    return new PeerTrust(own.authorities(), Certificates.names(own.chain().get(0)), refused);
+  }
+
+  Credentials credentials() {
+    return context.credentials();
+  }
+
+  boolean enablesExactly(String version, List<String> suites) {
+    return protocol.equals(version) && List.of(ciphers).equals(suites);
   }
 
   private static PemFiles filesOf(Config section) {

@@ -61,6 +61,16 @@ final class RenewedContext {
 
   /** As the files are, or were a moment ago. */
   synchronized SSLContext get() {
+    renewIfDue();
+    return context;
+  }
+
+  synchronized Credentials credentials() {
+    renewIfDue();
+    return credentials;
+  }
+
+  private void renewIfDue() {
     if (System.nanoTime() - readAt >= readAgain.toNanos()) {
       try {
         Credentials read = Credentials.read(files);
@@ -77,7 +87,6 @@ final class RenewedContext {
       }
       readAt = System.nanoTime();
     }
-    return context;
   }
 
   private void take(Credentials read) {
@@ -88,18 +97,32 @@ final class RenewedContext {
 
   static SSLContext context(Credentials read, TrustManager[] trust) {
     try {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+      SSLContext made = SSLContext.getInstance("TLS");
+      made.init(keys(read).getKeyManagers(), trust, null);
+      return made;
+    } catch (GeneralSecurityException e) {
+      throw noTls(read, e);
+    }
+  }
+
+  static KeyManagerFactory keys(Credentials read) {
+    try {
+      // It never leaves memory, and PKCS12 would hash the password 20,000 times.
+      KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, null);
       X509Certificate[] chain = read.chain().toArray(X509Certificate[]::new);
       store.setKeyEntry("own", read.key(), NO_SECRET, chain);
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(store, NO_SECRET);
-      SSLContext made = SSLContext.getInstance("TLS");
-      made.init(keys.getKeyManagers(), trust, null);
-      return made;
+      return keys;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("no TLS with " + Certificates.name(read.chain().get(0)), e);
+      throw noTls(read, e);
     }
+  }
+
+  private static IllegalStateException noTls(Credentials read, Exception cause) {
+    return new IllegalStateException(
+        "no TLS with " + Certificates.name(read.chain().get(0)), cause);
   }
 }

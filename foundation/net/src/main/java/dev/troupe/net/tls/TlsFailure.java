@@ -2,11 +2,15 @@ package dev.troupe.net.tls;
 
 import io.netty.handler.ssl.NotSslRecordException;
 import java.security.cert.CertificateException;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Why two sides do not come to terms, for people. */
 public final class TlsFailure {
 
   private static final String ALERT = "Received fatal alert: ";
+  private static final Pattern NATIVE_ALERT = Pattern.compile("OPENSSL_internal:\\w+_ALERT_(\\w+)");
 
   private TlsFailure() {}
 
@@ -22,6 +26,10 @@ public final class TlsFailure {
       }
       if (message.startsWith(ALERT)) {
         return "it refuses this side (%s)".formatted(message.substring(ALERT.length()));
+      }
+      Matcher alert = NATIVE_ALERT.matcher(message);
+      if (alert.find()) {
+        return "it refuses this side (%s)".formatted(alert.group(1).toLowerCase(Locale.ROOT));
       }
     }
     return failure.toString();
