@@ -40,6 +40,7 @@
     <module>actors-mapreduce/sim</module>
     <module>actors-mapreduce/cluster</module>
     <module>actors-mapreduce/formats</module>
+    <module>actors-mapreduce/delta</module>
     <module>actors-2pc</module>
     <module>actors-shards</module>
     <module>actors-2pc/sim</module>
@@ -379,6 +380,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>actors-mapreduce-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-mapreduce-delta</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

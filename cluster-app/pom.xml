@@ -45,6 +45,10 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>actors-mapreduce-delta</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>actors-frangipani-cluster</artifactId>
     </dependency>
     <dependency>

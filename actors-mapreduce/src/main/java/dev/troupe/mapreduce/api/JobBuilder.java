@@ -343,7 +343,7 @@ public final class JobBuilder {
       OutputPacking.forTable(table.get(), parameters).forEach(this::set);
     } else if (!parameters.get(TableParameters.FOLDERS, "").isEmpty()) {
       throw new IllegalArgumentException(
-          "only a table has folders by a column: -D output.kind=parquet, csv or json-lines");
+          "only a table has folders by a column: -D output.kind=parquet, delta, csv or json-lines");
     }
     return OutputKind.TEXT;
   }

@@ -22,5 +22,10 @@ public enum OutputKind implements KryoMessage {
   CSV,
 
   /** The same rows, each as a line with an object of JSON. */
-  JSON_LINES
+  JSON_LINES,
+  /**
+   * The same rows as a version of a table of Delta Lake. It needs the artifact {@code
+   * actors-mapreduce-delta}.
+   */
+  DELTA
 }

@@ -12,11 +12,9 @@ import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.input.OutlineReader;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
 import dev.troupe.mapreduce.task.table.Column;
-import dev.troupe.mapreduce.task.table.ColumnLists;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.Outline;
-import dev.troupe.mapreduce.task.table.OutputColumns;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,9 +35,7 @@ record LayoutCheck(JobFiles files, TableWrite write, TableFiles table) {
     JobSpec writer = write.writer().get();
     return check(
         theirs ->
-            (OutputColumns.areFoundLater(writer)
-                    ? converted(writer, theirs)
-                    : completedStage(write.columns()))
+            RunColumns.of(files, write, theirs.columns())
                 .thenApply(
                     columns -> new Layout(Layout.formatOf(writer), write.foldersBy(), columns)));
   }
@@ -70,29 +66,6 @@ record LayoutCheck(JobFiles files, TableWrite write, TableFiles table) {
           "the output does not fit the table " + write.table() + ": " + misfit.get());
     }
     return Done.getInstance();
-  }
-
-  /** The columns that a conversion will give its input's first file. */
-  private CompletionStage<Optional<List<Column>>> converted(JobSpec writer, Layout theirs) {
-    if (theirs.columns().isEmpty()) {
-      return completedStage(Optional.empty());
-    }
-    return files
-        .listing(write.inputs())
-        .thenCompose(
-            input ->
-                input.files().stream()
-                    .filter(file -> file.length() > 0)
-                    .findFirst()
-                    .map(file -> converted(writer, file, theirs.columns().get()))
-                    .orElse(completedStage(Optional.empty())));
-  }
-
-  private CompletionStage<Optional<List<Column>>> converted(
-      JobSpec writer, FileTree.Entry input, List<Column> model) {
-    return columns(writer, input)
-        .thenApply(
-            own -> own.map(found -> ColumnLists.converted(writer, input.path(), found, model)));
   }
 
   private CompletionStage<Layout> layout(TableFiles of) {

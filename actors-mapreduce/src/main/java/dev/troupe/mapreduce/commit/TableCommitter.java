@@ -2,8 +2,11 @@ package dev.troupe.mapreduce.commit;
 
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.logged.LogSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -33,6 +36,12 @@ public interface TableCommitter {
    * @return false if another writer was first, so that it is to be called again
    */
   CompletionStage<Boolean> commit(JobFiles files, TableWrite write, String state, String staged);
+
+  /** For a local run: the files that make its parts a new table, by their paths in that. */
+  default CompletionStage<Map<String, byte[]>> firstLog(
+      LogSource source, TableWrite write, String staged) {
+    return CompletableFuture.completedStage(Map.of());
+  }
 
   /** Throws an {@link InvalidJobException} if the module is missing. */
   static TableCommitter of(TableWrite write) {

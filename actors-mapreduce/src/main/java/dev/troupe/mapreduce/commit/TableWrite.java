@@ -112,7 +112,8 @@ public record TableWrite(
 
   /** Whether the table, or a part of it, is one of these inputs. */
   public static boolean isAmong(String table, List<String> inputs) {
-    return inputs.stream().anyMatch(input -> (input + "/").startsWith(table + "/"));
+    return inputs.stream()
+        .anyMatch(input -> (input + "/").startsWith(table + "/") || input.startsWith(table + "@v"));
   }
 
   /** The {@link FolderMerge#receipt()}, by which a repeated commit knows that it is done. */

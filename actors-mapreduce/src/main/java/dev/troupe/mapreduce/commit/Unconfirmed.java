@@ -73,7 +73,7 @@ public final class Unconfirmed {
   }
 
   /** Of two such runs at once, the second cannot know whether the first one's command lives. */
-  static CompletionStage<Done> checkFirst(JobFiles files, TableWrite write) {
+  public static CompletionStage<Done> checkFirst(JobFiles files, TableWrite write) {
     return isRecorded(files, write)
         .thenApply(
             recorded -> {

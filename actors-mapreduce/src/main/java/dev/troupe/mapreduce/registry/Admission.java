@@ -20,6 +20,7 @@ import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.GivenInputs;
+import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.net.NodeClock;
 import java.util.List;
 import java.util.Map;
@@ -164,6 +165,9 @@ public final class Admission {
     }
     if (PipelineStage.is(plan.spec()) && workers.allLackPipelines()) {
       return new Refuse(false, VersionMark.PIPELINES_NEED_UPGRADE);
+    }
+    if (LoggedFiles.areIn(plan.spec()) && workers.allLackPipelines()) {
+      return new Refuse(false, "Delta Lake needs a newer version of Troupe on the workers");
     }
     String output = plan.spec().outputFolder();
     if (state.underWay().anyMatch(other -> isInTheWay(other.spec(), plan.spec()))) {

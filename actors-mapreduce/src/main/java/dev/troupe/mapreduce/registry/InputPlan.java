@@ -5,15 +5,24 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.filter.FolderSkipping;
+import dev.troupe.mapreduce.task.logged.LogSource;
+import dev.troupe.mapreduce.task.logged.LoggedFiles;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 
 /**
  * The map tasks of one mapper.
@@ -21,7 +30,11 @@ import java.util.concurrent.CompletionStage;
  * @param tasks for each a single split, or several whole files
  * @param packed whether a file was seen to be packed
  */
-record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) {
+record InputPlan(LoggedInput input, List<List<Split>> tasks, boolean packed) {
+
+  InputListing listing() {
+    return input.listing();
+  }
 
   /**
    * What the planner knows of the workers.
@@ -33,22 +46,40 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
 
   /** Lists the input, and divides it into at most a few more tasks than {@code most}. */
   static CompletionStage<InputPlan> of(JobSpec spec, JobFiles files, Workers workers, int most) {
-    return files
-        .listing(spec.inputs())
-        .thenApply(listing -> listing.checked(spec.parameters()))
+    return LoggedInput.of(LogSource.of(files), spec)
+        .thenCompose(input -> FolderSkipping.apply(spec, input, bytes -> orNone(files.read(bytes))))
         .thenCompose(
-            listing -> FolderSkipping.apply(spec, listing, bytes -> orNone(files.read(bytes))))
-        .thenCompose(
-            listing -> {
+            input -> {
               boolean share = FileList.isAllowed(spec) && files.knowsLists() && !workers.anyOld();
               SplitPlan plan =
-                  new SplitPlan(spec, listing.files(), Math.max(1, workers.slots()), share);
+                  new SplitPlan(spec, input.listing().files(), Math.max(1, workers.slots()), share);
               return plan.packed(
                       path -> orNone(files.head(path, PackedFormat.HEAD)), workers.anyOld())
                   .thenApply(
-                      packed ->
-                          new InputPlan(listing, plan.tasks(packed, most), !packed.isEmpty()));
+                      packed -> new InputPlan(input, plan.tasks(packed, most), !packed.isEmpty()));
             });
+  }
+
+  /** The job with a side file, written to the folder, for each input that has a table's log. */
+  static CompletionStage<JobSpec> withLoggedFiles(
+      JobSpec spec, List<InputPlan> inputs, JobFiles files, String folder) {
+    Map<String, String> parameters = new TreeMap<>(spec.parameters());
+    CompletionStage<Done> written = completedFuture(Done.getInstance());
+    for (int i = 0; i < inputs.size(); i++) {
+      if (!inputs.get(i).input().logged().isEmpty()) {
+        byte[] bytes = LoggedFiles.bytes(inputs.get(i).input().logged());
+        // Named after its content, as a job may be planned twice.
+        String name = ".logged-" + i + "-" + UUID.nameUUIDFromBytes(bytes);
+        parameters.put(SideFiles.PREFIX + name, folder + "/" + name);
+        parameters.put(
+            spec.mapper().equals(MapperInputs.SEVERAL)
+                ? MapperInputs.parameter(i, LoggedFiles.PARAMETER)
+                : LoggedFiles.PARAMETER,
+            name);
+        written = written.thenCompose(before -> files.write(folder + "/" + name, bytes));
+      }
+    }
+    return written.thenApply(all -> spec.withParameters(parameters));
   }
 
   /** A file that cannot be read, such as one with a lost chunk, is left to its task. */

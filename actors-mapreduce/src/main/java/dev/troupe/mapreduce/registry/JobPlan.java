@@ -99,7 +99,8 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
             : look.get())
         .thenCompose(
             all ->
-                PinnedFiles.pin(spec, files)
+                InputPlan.withLoggedFiles(spec, all, files, JobPaths.folder(job))
+                    .thenCompose(whole -> PinnedFiles.pin(whole, files))
                     .thenCompose(pinned -> joined(job, pinned, all, files, limits, workers)))
         .exceptionallyCompose(
             failure ->

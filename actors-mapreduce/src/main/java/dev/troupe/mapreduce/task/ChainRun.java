@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.commit.TableCommit;
+import dev.troupe.mapreduce.task.logged.TableShape;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,9 @@ public final class ChainRun implements Steps {
 
     /** The file that stands for the columns of an output that exists. */
     Optional<String> newestOutput();
+
+    /** Empty unless this is the folder of a table with a log. */
+    Optional<TableShape> loggedTable(String path);
 
     /** Makes a step's folder the chain's output, or a part of it. */
     void commit(String folder) throws InterruptedException;

@@ -6,10 +6,11 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree;
-import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.Outlines;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
+import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
@@ -91,18 +92,19 @@ public final class InputCheck {
 
   /** Throws an {@link InvalidJobException} if a job would refuse these files, or fail on them. */
   public static void check(
-      InputListing listing, Optional<Class<?>> row, Map<String, String> parameters, Source source) {
-    List<FileTree.Entry> files = listing.checked(parameters).files();
+      LoggedInput input, Optional<Class<?>> row, Map<String, String> parameters, Source source) {
     if (row.isPresent() && RecordColumns.isRow(row.get())) {
-      new InputCheck(source, row.get(), parameters).check(files);
+      new InputCheck(source, row.get(), parameters).check(input);
     }
   }
 
-  private void check(List<FileTree.Entry> all) {
+  private void check(LoggedInput input) {
     Inputs.check(job);
+    input.tables().forEach(this::checkTable);
     InputFilter filter = InputFilter.of(job);
     List<FileTree.Entry> files =
-        all.stream()
+        input.listing().files().stream()
+            .filter(file -> !input.logged().containsKey(file.path()))
             .filter(file -> file.length() > 0 && !filter.excludesFolder(file.path()))
             .toList();
     if (files.isEmpty()) {
@@ -121,6 +123,13 @@ public final class InputCheck {
     }
     if (failure.isPresent()) {
       throw new InvalidJobException(failure.get());
+    }
+  }
+
+  private void checkTable(String folder, TableShape table) {
+    Optional<String> fault = fault(folder + "/", table.columns());
+    if (fault.isPresent()) {
+      throw new InvalidJobException(folder + ", " + fault.get());
     }
   }
 

@@ -22,6 +22,8 @@ import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.join.JoinReducer;
 import dev.troupe.mapreduce.task.join.JoinTypes;
+import dev.troupe.mapreduce.task.logged.LoggedFile;
+import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.output.PairWriter;
 import dev.troupe.mapreduce.task.output.TableWriter;
 import dev.troupe.mapreduce.task.output.Target;
@@ -314,12 +316,11 @@ public final class JobClasses {
   RecordReader<?, ?> reader(MapTask map, InputPiece piece, BadInput bad) {
     JobSpec task = map.job();
     if (InputKinds.of(task) == InputKind.TABLE) {
+      Parameters parameters = new Parameters(task.parameters());
+      String path = piece.split().path();
+      Optional<LoggedFile> logged = LoggedFiles.find(parameters, path);
       return RowReader.of(
-          rowType(),
-          TableInput.open(map, piece, bad),
-          piece.split().path(),
-          new Parameters(task.parameters()),
-          bad);
+          rowType(), TableInput.open(map, piece, bad), path, logged, parameters, bad);
     }
     if (InputKinds.of(task) == InputKind.READER) {
       InputReader<?, ?> own = make(readerName(), InputReader.class);

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.input.Packing;
+import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Tells apart the workers, and the jobs, of a cluster in which two releases run side by side. */
@@ -32,7 +33,7 @@ public final class JobFormat {
 
   /** Whether the planned job needs the format {@link #PIPELINES}: 60466c04 would run it wrongly. */
   public static boolean needsNewest(JobSpec job) {
-    return PipelineStage.is(job) || TableWrite.isAskedBy(job);
+    return PipelineStage.is(job) || TableWrite.isAskedBy(job) || LoggedFiles.areIn(job);
   }
 
   /** Whether a worker of fd3f04f6 would run the job wrongly, or not at all. */

@@ -3,14 +3,17 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.TableCommitter;
+import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
-import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.filter.FolderSkipping;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.logged.LoggedFiles;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
 import dev.troupe.mapreduce.task.table.RangeCut;
 import java.io.BufferedOutputStream;
@@ -36,11 +39,16 @@ public final class LocalFiles {
   }
 
   static InputListing listing(JobSpec job) throws IOException {
+    return input(job).listing();
+  }
+
+  static LoggedInput input(JobSpec job) throws IOException {
     if (job.input() == InputKind.RECORDS) {
       throw new InvalidJobException("files of records are in GFS only");
     }
-    InputListing listing = listing(job.inputs()).checked(job.parameters());
-    for (Entry file : listing.files()) {
+    job.inputs().forEach(NativeText::fileName);
+    LoggedInput input = LocalTree.await(LoggedInput.of(new LocalTree(), job));
+    for (Entry file : input.listing().files()) {
       Path path = Path.of(file.path());
       if (file.length() == 0 && LocalTree.leadsNowhere(path)) {
         throw new InvalidJobException(
@@ -48,23 +56,29 @@ public final class LocalFiles {
                 .formatted(path, Files.readSymbolicLink(path)));
       }
     }
-    return LocalTree.await(
-        FolderSkipping.apply(
-            job,
-            listing,
-            bytes -> LocalTree.done(() -> read(bytes.path(), bytes.start(), bytes.length()))));
+    return LocalTree.await(FolderSkipping.apply(job, input, new LocalTree()::read));
   }
 
-  private static InputListing listing(List<String> inputs) throws IOException {
-    inputs.forEach(NativeText::fileName);
-    return LocalTree.await(FileWalk.inputs(new LocalTree(), inputs));
+  /** Gives a run's finished output its log, if it is to be a table that has one. */
+  static void addLog(TableWrite write, Path output) throws IOException {
+    if (write.log().isPresent()) {
+      Map<String, byte[]> log =
+          LocalTree.await(
+              TableCommitter.of(write).firstLog(new LocalTree(), write, output.toString()));
+      for (Map.Entry<String, byte[]> file : log.entrySet()) {
+        Path path = output.resolve(file.getKey());
+        Files.createDirectories(path.getParent());
+        Files.write(path, file.getValue());
+      }
+    }
   }
 
   /** See {@link ChainRun.Backend#checkInput}. */
   static void check(String input, Optional<Class<?>> row, Map<String, String> parameters)
       throws IOException {
     InputCheck.check(
-        listing(List.of(input)),
+        LocalTree.await(
+            LoggedInput.of(new LocalTree(), List.of(NativeText.fileName(input)), parameters)),
         row,
         parameters,
         new InputCheck.Source() {
@@ -129,11 +143,13 @@ public final class LocalFiles {
             LocalFiles.copy(job, piece, head, to);
           }
         };
+    LoggedInput input = input(job);
     List<Split> files =
-        listing(job).files().stream()
+        input.listing().files().stream()
             .map(file -> FileList.whole(file.path(), file.length()))
             .toList();
-    return KeySample.samples(job, files, source, folder);
+    return KeySample.samples(
+        LoggedFiles.keptIn(folder, job, input.logged()), files, source, folder);
   }
 
   /** The splits of the job's files, as if these had chunks of this size. */
@@ -154,7 +170,7 @@ public final class LocalFiles {
     return read(path, 0, PackedFormat.HEAD);
   }
 
-  private static byte[] read(String path, long offset, long length) throws IOException {
+  static byte[] read(String path, long offset, long length) throws IOException {
     try (InputStream in = Files.newInputStream(Path.of(path))) {
       in.skipNBytes(offset);
       return in.readNBytes(Math.toIntExact(length));

@@ -6,10 +6,13 @@ import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.scratch.LocalGuard;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.logged.LoggedFiles;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.output.EmptyParts;
 import dev.troupe.mapreduce.task.output.FolderWriter;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
@@ -20,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -102,7 +106,10 @@ public final class LocalRunner {
     try (TemporaryFolder steps = TemporaryFolder.beside(output)) {
       ChainRun run =
           new ChainRun(
-              new LocalSteps(loader, steps, output), inputs, steps.path().toString(), parameters);
+              new LocalSteps(loader, steps, output, new HashMap<>()),
+              inputs,
+              steps.path().toString(),
+              parameters);
       return loader.call(chain.getClass().getName(), () -> run.toEnd(chain, outputFolder));
     } catch (LocalSteps.Failed e) {
       throw e.failure();
@@ -199,18 +206,21 @@ public final class LocalRunner {
     for (String jar : jars) {
       versions.add(jar);
     }
-    List<JobSpec> inputs = MapperInputs.of(job);
+    List<JobSpec> inputs = new ArrayList<>();
     List<InputListing> listings = new ArrayList<>();
-    for (JobSpec input : inputs) {
-      InputListing listing = LocalFiles.listing(input);
-      versions.add(listing);
-      listings.add(listing);
+    for (JobSpec input : MapperInputs.of(job)) {
+      LoggedInput found = LocalFiles.input(input);
+      versions.add(found.listing());
+      listings.add(found.listing());
+      inputs.add(LoggedFiles.keptIn(folder, input, found.logged()));
     }
     count(InputNotes.counters(InputNotes.noted(job, listings), new TreeMap<>()));
     try (TemporaryFolder beside = TemporaryFolder.beside(output)) {
       Path parts = Files.createDirectory(beside.path().resolve("output"));
       LocalGuard.run(folder, parts, () -> runTasks(inputs, listings, parts));
       versions.check(jars);
+      LocalFiles.addLog(
+          TableWrite.of("local", TableWrite.withColumns(job, classes.outputColumns())), parts);
       beside.moveOut(parts, output);
     }
   }

@@ -3,9 +3,12 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
+import dev.troupe.mapreduce.task.logged.TableShape;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,8 +21,10 @@ import java.util.Optional;
  * Runs the jobs of a chain in the calling thread.
  *
  * @param folder has the steps' folders
+ * @param writers takes the job of each such folder
  */
-record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
+record LocalSteps(
+    JobLoader loader, TemporaryFolder folder, Path target, Map<String, JobSpec> writers)
     implements ChainRun.Backend {
 
   /** Carries a failure through the chain's own code, which has no such exception. */
@@ -39,6 +44,7 @@ record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
   public JobStatus run(
       Job job, List<String> inputs, String output, Map<String, String> parameters) {
     JobSpec spec = loader.describe(job, inputs, output, parameters, Optional.empty());
+    writers.put(output, spec);
     try {
       LocalRunner.heapWarning(spec).ifPresent(loader::warnOnce);
       JobStatus ended = LocalRunner.toEnd(spec, loader.classLoader());
@@ -102,8 +108,22 @@ record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
   }
 
   @Override
+  public Optional<TableShape> loggedTable(String path) {
+    LocalTree tree = new LocalTree();
+    try {
+      return LocalTree.await(LoggedInput.shape(tree, tree.absolute(path)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
   public void commit(String step) {
     try {
+      JobSpec writer = writers.get(step);
+      LocalFiles.addLog(
+          new TableWrite(output(), step, writer.inputs(), writer.parameters(), Optional.of(writer)),
+          Path.of(step));
       folder.moveOut(Path.of(step), target);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

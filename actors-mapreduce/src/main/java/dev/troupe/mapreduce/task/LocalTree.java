@@ -2,6 +2,9 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.FileWalk;
+import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.logged.LogSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /** The names on the local disk. It follows links, and answers in the calling thread. */
-final class LocalTree implements FileTree {
+final class LocalTree implements FileTree, LogSource {
 
   /** A local file is one chunk. */
   private static final long CHUNK_BYTES = Long.MAX_VALUE / 2;
@@ -51,6 +54,26 @@ final class LocalTree implements FileTree {
   @Override
   public CompletionStage<List<Entry>> list(String path) {
     return done(() -> entries(Path.of(path)));
+  }
+
+  @Override
+  public CompletionStage<InputListing> listing(List<String> paths) {
+    return FileWalk.inputs(this, paths);
+  }
+
+  @Override
+  public CompletionStage<Boolean> exists(String path) {
+    return done(() -> Files.exists(Path.of(NativeText.fileName(path))));
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(Entry file) {
+    return done(() -> Files.readAllBytes(Path.of(file.path())));
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(Split range) {
+    return done(() -> LocalFiles.read(range.path(), range.start(), range.length()));
   }
 
   @Override

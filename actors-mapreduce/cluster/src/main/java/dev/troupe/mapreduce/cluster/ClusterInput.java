@@ -6,7 +6,8 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.InputCheck;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.logged.LogSource;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,14 @@ import java.util.concurrent.CompletionException;
 record ClusterInput(JobFiles files) implements InputCheck.Source {
 
   void check(String input, Optional<Class<?>> row, Map<String, String> parameters) {
-    InputListing listing;
+    LoggedInput listing;
     try {
-      listing = files.listing(List.of(input)).toCompletableFuture().join();
+      listing =
+          LoggedInput.of(LogSource.of(files), List.of(input), parameters)
+              .toCompletableFuture()
+              .join();
     } catch (CompletionException e) {
-      if (JobFilesException.isLasting(e)) {
+      if (JobFilesException.isLasting(e) || e.getCause() instanceof InvalidJobException) {
         throw new InvalidJobException(JobFilesException.text(e), e);
       }
       return; // the planner asks again

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.cluster;
 
 import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFiles.InputFile;
+import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobClasses;
 import dev.troupe.mapreduce.task.KeySample;
@@ -13,6 +13,10 @@ import dev.troupe.mapreduce.task.SideFolders;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TemporaryFolder;
+import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.logged.LogSource;
+import dev.troupe.mapreduce.task.logged.LoggedFiles;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +24,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletionException;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What a client does with a job before it submits it. */
@@ -61,17 +66,27 @@ public final class JobPreparation {
       }
       List<MapTask> samples = new ArrayList<>();
       for (JobSpec input : MapperInputs.of(SideFiles.in(sideFiles, spec))) {
-        try (SamplePieces pieces = new SamplePieces(input, files)) {
-          samples.addAll(KeySample.samples(input, wholeFiles(input, files), pieces, folder.path()));
+        LoggedInput found = listed(input, files);
+        JobSpec local = LoggedFiles.keptIn(folder.path(), input, found.logged());
+        try (SamplePieces pieces = new SamplePieces(local, files)) {
+          samples.addAll(KeySample.samples(local, wholeFiles(found), pieces, folder.path()));
         }
       }
       return KeySample.withBounds(spec, samples, classes);
     }
   }
 
-  private static List<Split> wholeFiles(JobSpec spec, JobFiles files) {
+  private static LoggedInput listed(JobSpec spec, JobFiles files) {
+    try {
+      return LoggedInput.of(LogSource.of(files), spec).toCompletableFuture().join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof InvalidJobException refused ? refused : e;
+    }
+  }
+
+  private static List<Split> wholeFiles(LoggedInput input) {
     List<Split> splits = new ArrayList<>();
-    for (InputFile file : files.inputs(spec.inputs()).toCompletableFuture().join()) {
+    for (FileTree.Entry file : input.listing().files()) {
       splits.add(new Split(file.path(), 0, file.length(), file.length()));
     }
     return splits;

@@ -16,6 +16,9 @@ import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.logged.LogSource;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
+import dev.troupe.mapreduce.task.logged.TableShape;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -225,6 +228,15 @@ public record JobSubmission(
     @Override
     public Optional<String> newestOutput() {
       return table.newestFile();
+    }
+
+    @Override
+    public Optional<TableShape> loggedTable(String path) {
+      try {
+        return await(LoggedInput.shape(LogSource.of(files), path));
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof InvalidJobException refused ? refused : e;
+      }
     }
 
     @Override

@@ -55,18 +55,16 @@ public final class FileWalk {
   public static CompletionStage<InputListing> inputs(FileTree tree, List<String> inputs) {
     LoggedTables tables = new LoggedTables(tree);
     return Batches.flatMap(inputs, input -> forJob(tree).input(input, tables).thenApply(List::of))
-        .thenApply(
-            all ->
-                new InputListing(
-                    all.stream().flatMap(one -> one.files().stream()).toList(),
-                    all.stream().mapToLong(InputListing::hidden).sum(),
-                    all.stream().flatMap(one -> one.empty().stream()).toList(),
-                    all.stream().flatMap(one -> one.tables().stream()).toList()));
+        .thenApply(InputListing::joined);
   }
 
   private CompletionStage<InputListing> input(String input, LoggedTables tables) {
-    return named(input)
-        .thenCompose(this::withAllBelow)
+    return named(input).thenCompose(named -> input(input, named, tables));
+  }
+
+  private CompletionStage<InputListing> input(
+      String input, List<Entry> named, LoggedTables tables) {
+    return withAllBelow(named)
         .thenCompose(
             all -> {
               List<Entry> files = byPath(all.stream().filter(entry -> !entry.isFolder()).toList());
@@ -75,8 +73,15 @@ public final class FileWalk {
               List<String> empty = files.isEmpty() ? List.of(input) : List.of();
               return tables
                   .around(all, listed)
+                  .thenApply(found -> found.stream().map(one -> seenFrom(named, one)).toList())
                   .thenApply(found -> new InputListing(files, hidden.size(), empty, found));
             });
+  }
+
+  private LoggedTable seenFrom(List<Entry> named, LoggedTable table) {
+    return table.isDelta()
+        ? table.seenFrom(named.stream().map(entry -> tree.absolute(entry.path())).toList())
+        : table;
   }
 
   /** A name that exists is never taken for a pattern, and is read even if it is hidden. */

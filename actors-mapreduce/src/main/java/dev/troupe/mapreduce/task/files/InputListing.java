@@ -1,10 +1,8 @@
 package dev.troupe.mapreduce.task.files;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -25,7 +23,7 @@ public record InputListing(
     List<LoggedTable> tables,
     long skipped) {
 
-  private static final String IGNORE_LOG = "input.ignore-table-log";
+  static final String IGNORE_LOG = "input.ignore-table-log";
 
   public InputListing(List<FileTree.Entry> files, long hidden, List<String> empty) {
     this(files, hidden, empty, List.of());
@@ -47,22 +45,21 @@ public record InputListing(
     return new InputListing(left, hidden, empty, tables, skipped + files.size() - left.size());
   }
 
-  /**
-   * Throws an {@link InvalidJobException} if the files are not the data that their folder means.
-   */
-  public InputListing checked(Map<String, String> parameters) {
+  /** The listings of several inputs as one. */
+  public static InputListing joined(List<InputListing> all) {
+    return new InputListing(
+        all.stream().flatMap(one -> one.files().stream()).toList(),
+        all.stream().mapToLong(InputListing::hidden).sum(),
+        all.stream().flatMap(one -> one.empty().stream()).toList(),
+        all.stream().flatMap(one -> one.tables().stream()).toList());
+  }
+
+  /** Whether the job reads a {@link LoggedTable}'s files as they are. */
+  public static boolean ignoresLogs(Map<String, String> parameters) {
     String ignores = parameters.getOrDefault(IGNORE_LOG, "false");
     if (!ignores.equals("true") && !ignores.equals("false")) {
       throw new InvalidJobException(IGNORE_LOG + " must be true or false, not '" + ignores + "'");
     }
-    Optional<LoggedTable> table = tables.stream().min(Comparator.comparing(LoggedTable::folder));
-    if (table.isPresent() && ignores.equals("false")) {
-      throw new InvalidJobException(
-          ("%s is a table of %s, whose log says which rows are current, and Troupe does not read"
-                  + " that log; export the table as plain Parquet. -D %s=true reads the files as"
-                  + " they are, with replaced and deleted rows")
-              .formatted(table.get().folder(), table.get().format(), IGNORE_LOG));
-    }
-    return this;
+    return ignores.equals("true");
   }
 }

@@ -38,7 +38,7 @@ final class LoggedTables {
 
   private static final List<Log> LOGS =
       List.of(
-          new Log("Delta Lake", "_delta_log"),
+          new Log(LoggedTable.DELTA, "_delta_log"),
           new Log("Hudi", ".hoodie"),
           new Log("Spark's streaming", "_spark_metadata"),
           new Log(

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.OutlineReader;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import java.util.Comparator;
 import java.util.List;
@@ -35,15 +36,16 @@ public final class FolderSkipping {
   private FolderSkipping() {}
 
   /** The listing without the files that can have no matching row. */
-  public static CompletionStage<InputListing> apply(
-      JobSpec job, InputListing listing, Source source) {
+  public static CompletionStage<LoggedInput> apply(JobSpec job, LoggedInput input, Source source) {
+    InputListing listing = input.listing();
     InputFilter filter = InputFilter.of(job);
     if (filter.terms().isEmpty()) {
-      return completedFuture(listing);
+      return completedFuture(input);
     }
     List<FileTree.Entry> excluded =
         listing.files().stream()
             .filter(file -> file.kind() == FileTree.Kind.PLAIN && file.length() > 0)
+            .filter(file -> !input.logged().containsKey(file.path()))
             .filter(file -> filter.excludesFolder(file.path()))
             .sorted(Comparator.comparingLong(FileTree.Entry::length).reversed())
             .limit(MOST_FILES)
@@ -61,6 +63,6 @@ public final class FolderSkipping {
                                 .filter(own -> filter.skipsFile(file.path(), own))
                                 .map(own -> file.path())
                                 .toList()))
-        .thenApply(paths -> listing.without(Set.copyOf(paths)));
+        .thenApply(paths -> input.withListing(listing.without(Set.copyOf(paths))));
   }
 }

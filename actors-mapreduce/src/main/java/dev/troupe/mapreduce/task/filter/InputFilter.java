@@ -6,7 +6,9 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.filter.RowFilter.Range;
 import dev.troupe.mapreduce.task.filter.RowFilter.Term;
 import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Conversion;
 import dev.troupe.mapreduce.task.table.FolderColumns;
@@ -58,7 +60,8 @@ public final class InputFilter {
 
   /** Whether its folders tell that no row matches in a file that has these columns. */
   public boolean skipsFile(String path, List<String> columns) {
-    if (terms.isEmpty()) {
+    // A log knows better than a folder's name, and the planner has asked it.
+    if (terms.isEmpty() || parameters.containsKey(LoggedFiles.PARAMETER)) {
       return false;
     }
     String folder = path.substring(0, path.lastIndexOf('/') + 1);
@@ -68,6 +71,25 @@ public final class InputFilter {
     } catch (BadValue ambiguous) {
       return false;
     }
+  }
+
+  /** Whether no row matches in a file whose rows all have these plain values, or nulls. */
+  public boolean excludesPartition(List<Column> columns, Map<String, Object> values) {
+    for (Term term : terms) {
+      try {
+        int index = ColumnNames.find(ColumnNames.of(columns), term.column());
+        if (index >= 0 && values.containsKey(columns.get(index).name())) {
+          Object value = values.get(columns.get(index).name());
+          if (value == null
+              || !term.holds(converted(value, term, parameters, Rows.Syntax.BINARY))) {
+            return true;
+          }
+        }
+      } catch (BadValue doubt) {
+        // The file's task reports it.
+      }
+    }
+    return false;
   }
 
   private List<String> failedColumns(String folder) {

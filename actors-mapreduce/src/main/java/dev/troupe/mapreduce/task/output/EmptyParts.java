@@ -32,6 +32,7 @@ public final class EmptyParts {
 
   /** Whether an output without rows keeps its first part, to show its columns. */
   public static boolean keepOne(JobSpec job) {
-    return !OtherDays.areBeside(job) && !WriteMode.of(job.parameters()).keepsRows();
+    return OutputKinds.isDelta(job.parameters())
+        || (!OtherDays.areBeside(job) && !WriteMode.of(job.parameters()).keepsRows());
   }
 }

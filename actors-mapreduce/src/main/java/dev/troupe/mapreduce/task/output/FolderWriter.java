@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AlignedOutput;
 import dev.troupe.mapreduce.task.child.Folders;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.sort.MergedSegments;
 import dev.troupe.mapreduce.task.sort.PairSorter;
 import dev.troupe.mapreduce.task.sort.Run;
@@ -53,6 +54,7 @@ public final class FolderWriter implements RowWriter {
   }
 
   private final List<Column> columns;
+  private final boolean delta;
   private final int[] inFolders;
   private final int[] inFiles;
   private final List<PlainCodec> codecs;
@@ -72,9 +74,11 @@ public final class FolderWriter implements RowWriter {
     this.opener = opener;
     List<String> by = TableParameters.folders(job);
     inFolders = by.stream().mapToInt(ColumnNames.of(columns)::indexOf).toArray();
+    // The commit takes the types of Delta Lake's partitions from the files.
+    delta = OutputKinds.isDelta(job.parameters());
     inFiles =
         IntStream.range(0, columns.size())
-            .filter(i -> !by.contains(columns.get(i).name()))
+            .filter(i -> delta || !by.contains(columns.get(i).name()))
             .toArray();
     codecs = columns.stream().map(PlainCodec::new).toList();
     Folders.delete(root); // the attempts of a local run share their folder
@@ -116,7 +120,11 @@ public final class FolderWriter implements RowWriter {
               .formatted(MOST_FOLDERS, TableParameters.FOLDERS));
     }
     return IntStream.of(inFolders)
-        .mapToObj(i -> FolderColumns.name(columns.get(i).name(), row[i]))
+        .mapToObj(
+            i ->
+                delta
+                    ? FolderColumns.nameForUrls(columns.get(i).name(), row[i])
+                    : FolderColumns.name(columns.get(i).name(), row[i]))
         .collect(Collectors.joining("/"))
         .getBytes(UTF_8);
   }

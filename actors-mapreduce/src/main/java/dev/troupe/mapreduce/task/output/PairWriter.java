@@ -43,7 +43,7 @@ public interface PairWriter<K, V> extends AutoCloseable {
     return switch (kind) {
       case TEXT -> new TextWriter<>(out, keys, values, maxRecord);
       case PAIRS -> new PagesWriter<>(out, keys, values, maxRecord);
-      case PARQUET, CSV, JSON_LINES ->
+      case PARQUET, CSV, JSON_LINES, DELTA ->
           throw new IllegalArgumentException(
               "only a job that JobBuilder has described writes " + kind);
     };

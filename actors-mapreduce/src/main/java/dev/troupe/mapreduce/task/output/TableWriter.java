@@ -59,7 +59,7 @@ public final class TableWriter implements PairWriter<Object, Object> {
     OutputKind kind = OutputKinds.table(job).orElseThrow();
     if (kind == OutputKind.PARQUET) {
       OutputFolderColumns ofFolder = new OutputFolderColumns(job, inFile);
-      return ofFolder.isEmpty()
+      return ofFolder.isEmpty() || OutputKinds.isDelta(job.parameters())
           ? parquet(target, inFile)
           : new OutputFolderWriter(ofFolder, inFile, target, this::parquet);
     }

@@ -73,7 +73,7 @@ public enum OutputPacking {
     try {
       String format =
           switch (OutputKinds.table(job).orElse(OutputKind.TEXT)) {
-            case PARQUET -> ".parquet";
+            case PARQUET, DELTA -> ".parquet";
             case CSV -> ".csv";
             case JSON_LINES -> ".jsonl";
             case TEXT, PAIRS -> "";

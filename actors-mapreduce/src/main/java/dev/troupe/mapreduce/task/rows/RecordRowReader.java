@@ -70,6 +70,10 @@ final class RecordRowReader extends RowReader {
         constants[i] = fromFolder(fields.get(i), names);
       } else {
         unseen.remove(fields.get(i).name());
+        if (rows.isConstant(sources[i])) {
+          constants[i] = conversion.field(rows.value()[sources[i]], fields.get(i));
+          sources[i] = -1;
+        }
       }
     }
     RowBatch batch = rows.batch();

@@ -4,6 +4,8 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
+import dev.troupe.mapreduce.task.logged.LoggedFile;
+import dev.troupe.mapreduce.task.logged.LoggedRows;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.FolderColumns;
@@ -15,6 +17,7 @@ import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -45,6 +48,24 @@ public abstract class RowReader implements RecordReader<Long, Object> {
     return RecordColumns.isRow(type)
         ? new RecordRowReader(RecordColumns.of("row", type), rows, path, parameters, bad)
         : new AnyRowReader(type, rows, path, parameters, bad);
+  }
+
+  /** Likewise, for a file of which its table's log may know more. */
+  public static RowReader of(
+      Type type,
+      Rows rows,
+      String path,
+      Optional<LoggedFile> logged,
+      Parameters parameters,
+      BadInput bad) {
+    return logged.isEmpty()
+        ? of(type, rows, path, parameters, bad)
+        : of(
+            type,
+            new LoggedRows(rows, path, logged.get()),
+            logged.get().pathForFolders(),
+            parameters,
+            bad);
   }
 
   /** Prepares for rows with these columns. */

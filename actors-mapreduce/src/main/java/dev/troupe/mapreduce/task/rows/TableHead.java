@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.logged.LoggedFile;
 import dev.troupe.mapreduce.task.table.AnyRow;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;
@@ -44,21 +45,35 @@ public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
    */
   public static TableHead of(
       String path, RandomInput file, Map<String, String> parameters, int most) throws IOException {
+    return of(path, file, Optional.empty(), parameters, most);
+  }
+
+  /** Likewise, for a file of which its table's log may know more. */
+  public static TableHead of(
+      String path,
+      RandomInput file,
+      Optional<LoggedFile> logged,
+      Map<String, String> parameters,
+      int most)
+      throws IOException {
     JobSpec job =
         JobBuilder.describe(new Convert.Copy(), List.of(path), "", parameters, Optional.empty());
     Inputs.check(job);
     BadInput bad = new BadInput(path, job.skipBadRecords());
     Rows source = TableInput.whole(job, path, file, bad);
-    Column type = Column.of("row", Column.Kind.RECORD, source.columns());
+    Column type =
+        Column.of(
+            "row", Column.Kind.RECORD, logged.map(LoggedFile::columns).orElse(source.columns()));
     List<Map<String, Object>> rows = new ArrayList<>();
     try (RowReader reader =
-        RowReader.of(AnyRow.class, source, path, new Parameters(job.parameters()), bad)) {
+        RowReader.of(AnyRow.class, source, path, logged, new Parameters(job.parameters()), bad)) {
       while (rows.size() < most && reader.next()) {
         AnyRow row = (AnyRow) reader.value();
         type = TypeInference.merge(type, row.type());
         rows.add(row.toMap());
       }
     }
-    return new TableHead(rows.isEmpty() ? source.columns() : type.children(), rows);
+    return new TableHead(
+        rows.isEmpty() && logged.isEmpty() ? source.columns() : type.children(), rows);
   }
 }

@@ -125,12 +125,12 @@ public record Column(
   }
 
   /** For JSON, which {@link #parse} reads as an optional column. */
-  List<Object> toPlain() {
+  public List<Object> toPlain() {
     return List.of(
         name, kind.name(), children.stream().map(Column::toPlain).toList(), precision, scale);
   }
 
-  static Column parse(JsonValue json) {
+  public static Column parse(JsonValue json) {
     return new Column(
         json.get(0).asString(),
         Kind.valueOf(json.get(1).asString()),

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task.table;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.InputKind;
@@ -22,7 +24,9 @@ import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
+import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.FileColumns.Source;
@@ -64,7 +68,9 @@ public final class Convert implements Chain {
     OutputKind kind =
         OutputKinds.table(steps.parameters())
             .orElseThrow(
-                () -> new IllegalArgumentException("a table becomes parquet, csv or json-lines"));
+                () ->
+                    new IllegalArgumentException(
+                        "a table becomes parquet, delta, csv or json-lines"));
     var unused = new ChosenTypes(steps.parameters());
     ChainRun chain = (ChainRun) steps;
     Map<String, String> finding =
@@ -80,28 +86,29 @@ public final class Convert implements Chain {
                 "1"));
     Map<String, String> copying = new HashMap<>(Map.of(OUTPUT_FOLDER, chain.backend().output()));
     WriteMode mode = WriteMode.of(chain.parameters().asMap());
+    String output = chain.backend().output();
+    boolean delta = OutputKinds.isDelta(chain.parameters().asMap());
+    Optional<TableShape> logged = delta ? chain.backend().loggedTable(output) : Optional.empty();
     Optional<String> newest =
-        mode == WriteMode.FAIL ? Optional.empty() : chain.backend().newestOutput();
+        mode == WriteMode.FAIL || delta ? Optional.empty() : chain.backend().newestOutput();
     newest
-        .flatMap(file -> foldersLike(file, chain, mode))
-        .ifPresent(by -> copying.put(TableParameters.FOLDERS, by));
+        .<Iterable<String>>map(file -> FolderColumns.of(file.substring(output.length())).keySet())
+        .or(() -> logged.map(TableShape::partitionedBy))
+        .filter(by -> keepsFolders(chain, mode))
+        .ifPresent(by -> copying.put(TableParameters.FOLDERS, String.join(",", by)));
     if (mode != WriteMode.FAIL && TableWrite.isAmong(chain.backend().output(), steps.inputs())) {
       copying.put(SplitPlan.BY_FOLDER, "true");
     }
     chain.willWrite(writer(chain, copying));
-    Optional<String> model = model(chain, kind);
-    if (mode.keepsRows()
-        && kind == OutputKind.PARQUET
-        && !chain.parameters().asMap().containsKey(LIKE)
-        && newest.isPresent()) {
-      model = newest;
-      finding.put(LIKE, newest.get());
+    Optional<String> stays = logged.map(table -> output).or(() -> newest);
+    String like =
+        chain
+            .parameters()
+            .get(LIKE, mode.keepsRows() && kind == OutputKind.PARQUET ? stays.orElse("") : "");
+    if (!like.isEmpty()) {
+      finding.put(LIKE, like);
     }
-    if (model.isPresent()) {
-      Steps.Step types = steps.run(new DeclaredColumns(), List.of(model.get()), finding);
-      finding.put(SideFiles.PREFIX + MODEL_COLUMNS, result(types));
-      copying.put(MODEL, model.get());
-    }
+    takeTypes(chain, kind, like, finding).ifPresent(model -> copying.put(MODEL, model));
     if (kind == OutputKind.PARQUET) {
       finding.put(STORES_TYPES, "true");
     }
@@ -118,31 +125,55 @@ public final class Convert implements Chain {
   }
 
   /** A table that stays, or is merely rewritten, keeps its folders unless the user names others. */
-  private static Optional<String> foldersLike(String file, ChainRun chain, WriteMode mode) {
-    String table = chain.backend().output();
-    boolean inherits =
-        !chain.parameters().asMap().containsKey(TableParameters.FOLDERS)
-            && (mode.keepsRows() || TableWrite.isAmong(table, chain.inputs()));
-    return inherits
-        ? Optional.of(String.join(",", FolderColumns.of(file.substring(table.length())).keySet()))
-        : Optional.empty();
+  private static boolean keepsFolders(ChainRun chain, WriteMode mode) {
+    return !chain.parameters().asMap().containsKey(TableParameters.FOLDERS)
+        && (mode.keepsRows() || TableWrite.isAmong(chain.backend().output(), chain.inputs()));
+  }
+
+  /**
+   * Gives the first job the types of another table, if any, and returns that table or its file. An
+   * input with a log tells its types too, which it has even without a file.
+   */
+  private static Optional<String> takeTypes(
+      ChainRun chain, OutputKind kind, String like, Map<String, String> finding)
+      throws InterruptedException {
+    Map<String, String> given = chain.parameters().asMap();
+    boolean byDays =
+        like.isEmpty()
+            && kind == OutputKind.PARQUET
+            && !given.containsKey(LIKE)
+            && !OutputKinds.isDelta(given);
+    Optional<String> model =
+        byDays ? OtherDays.lastFile(chain.backend().output(), chain.backend()) : Optional.empty();
+    String table =
+        like.isEmpty() && model.isEmpty() && chain.inputs().size() == 1
+            ? chain.inputs().get(0)
+            : like;
+    Optional<TableShape> logged =
+        table.isEmpty() || InputListing.ignoresLogs(given)
+            ? Optional.empty()
+            : chain.backend().loggedTable(table);
+    if (logged.isPresent()) {
+      byte[] types = ColumnLists.text(logged.get().columns()).getBytes(UTF_8);
+      finding.put(SideFiles.PREFIX + MODEL_COLUMNS, chain.save(types));
+      return Optional.of(table);
+    } else if (!like.isEmpty()) {
+      model = Optional.of(lastFile(chain, like));
+    }
+    if (model.isPresent()) {
+      Steps.Step types = chain.run(new DeclaredColumns(), List.of(model.get()), finding);
+      finding.put(SideFiles.PREFIX + MODEL_COLUMNS, result(types));
+    }
+    return model;
   }
 
   /** One file stands for its table, so that a year of days costs no more than the first. */
-  private static Optional<String> model(ChainRun chain, OutputKind kind) {
-    String like = chain.parameters().asMap().get(LIKE);
-    if (like == null) {
-      return kind == OutputKind.PARQUET
-          ? OtherDays.lastFile(chain.backend().output(), chain.backend())
-          : Optional.empty();
-    } else if (like.isEmpty()) {
-      return Optional.empty();
-    }
+  private static String lastFile(ChainRun chain, String like) {
     List<String> files = chain.backend().files(like);
     if (files.isEmpty()) {
       throw new InvalidJobException(like + " has no file whose types could be taken");
     }
-    return Optional.of(files.get(files.size() - 1));
+    return files.get(files.size() - 1);
   }
 
   /** Where the job's files will be in the end. */

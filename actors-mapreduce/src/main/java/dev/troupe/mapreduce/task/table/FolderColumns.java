@@ -23,6 +23,8 @@ public final class FolderColumns {
   private static final Pattern SPECIAL =
       Pattern.compile("[\\p{Cntrl}\"#%'*/:=?\\\\{}\\[\\]^]|^[_.]|^(?i:n(?=ull$))");
 
+  private static final Pattern SPECIAL_IN_URLS = Pattern.compile("[^\\w.~-]|" + SPECIAL.pattern());
+
   private static final int LONGEST_NAME = 255;
 
   private FolderColumns() {}
@@ -53,9 +55,19 @@ public final class FolderColumns {
 
   /** The folder for a plain value. */
   public static String name(String column, Object value) {
+    return name(column, value, SPECIAL);
+  }
+
+  /** As deltalake spells it. polars finds no other name of a table's file through S3. */
+  public static String nameForUrls(String column, Object value) {
+    return name(column, value, SPECIAL_IN_URLS);
+  }
+
+  private static String name(String column, Object value, Pattern special) {
     String text =
         PlainText.of(value instanceof BigDecimal number ? number.stripTrailingZeros() : value);
-    String name = escaped(column) + "=" + (value == null ? MISSING : escaped(text));
+    String name =
+        escaped(column, special) + "=" + (value == null ? MISSING : escaped(text, special));
     if (text.isEmpty()) {
       throw new BadValue("an empty string cannot name a folder, but an empty Optional can")
           .in(column);
@@ -65,13 +77,13 @@ public final class FolderColumns {
     return name;
   }
 
-  private static String escaped(String text) {
-    return SPECIAL
-        .matcher(text)
-        .replaceAll(found -> "%%%02X".formatted((int) found.group().charAt(0)));
+  private static String escaped(String text, Pattern special) {
+    HexFormat hex = HexFormat.of().withPrefix("%").withUpperCase();
+    return special.matcher(text).replaceAll(found -> hex.formatHex(found.group().getBytes(UTF_8)));
   }
 
-  private static String unescaped(String text) {
+  /** Decodes each run of escapes such as {@code %20} as UTF-8. */
+  public static String unescaped(String text) {
     return ESCAPED
         .matcher(text)
         .replaceAll(

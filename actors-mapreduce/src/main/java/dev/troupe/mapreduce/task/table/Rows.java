@@ -62,6 +62,11 @@ public interface Rows extends AutoCloseable {
    */
   List<Column> columns();
 
+  /** Whether the column has one value in all rows, and no vector in a batch. */
+  default boolean isConstant(int column) {
+    return false;
+  }
+
   /** Null unless all columns that are read come in batches. */
   default RowBatch batch() {
     return null;

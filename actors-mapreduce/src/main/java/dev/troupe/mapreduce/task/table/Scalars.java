@@ -41,7 +41,7 @@ public final class Scalars {
   }
 
   /** Throws a {@link BadValue} if the value does not fit. */
-  Object convert(Object value, Kind kind) {
+  public Object convert(Object value, Kind kind) {
     if (value.getClass() == kind.plain) {
       return value;
     }

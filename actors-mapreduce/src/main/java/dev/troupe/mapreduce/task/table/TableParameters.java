@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.lang.reflect.Type;
 import java.net.URLDecoder;
@@ -83,8 +84,13 @@ public final class TableParameters {
 
   /** Throws an {@link IllegalArgumentException} for a wrong choice of how times are written. */
   public static void checkOutput(Parameters parameters) {
-    writesNanos(parameters);
-    writesTimesAsText(parameters);
+    boolean nanos = writesNanos(parameters);
+    boolean textTimes = writesTimesAsText(parameters);
+    if (OutputKinds.isDelta(parameters.asMap()) && (nanos || !textTimes)) {
+      throw new IllegalArgumentException(
+          "Delta Lake has no type for "
+              + (nanos ? "output.timestamps=nanos" : "output.times=native"));
+    }
   }
 
   /** The names in a list with commas. */

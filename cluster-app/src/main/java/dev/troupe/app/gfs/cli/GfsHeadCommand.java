@@ -13,6 +13,9 @@ import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.logged.LogSource;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
+import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.rows.TableHead;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.PlainText;
@@ -22,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
@@ -34,14 +38,16 @@ import picocli.CommandLine.Parameters;
     name = "head",
     description = {
       "Shows a table's columns and first rows.",
-      "It reads Parquet, Avro, CSV and JSON; of a folder, the first files."
+      "It reads Parquet, Avro, CSV, JSON and Delta Lake; of a folder, the first files."
     })
 final class GfsHeadCommand extends FileCommand {
   private static final int MOST_ROWS = 10_000;
   private static final int MOST_FILES = 100;
   private static final int WIDEST = 60;
 
-  @Parameters(paramLabel = "PATH", description = "A file, a folder or a pattern.")
+  @Parameters(
+      paramLabel = "PATH",
+      description = "A file, a folder or a pattern; TABLE@v3 is a version of Delta Lake.")
   private String path;
 
   @Option(
@@ -78,11 +84,13 @@ final class GfsHeadCommand extends FileCommand {
   }
 
   private TableHead read(GfsConnection gfs) throws IOException {
-    var files =
-        GfsConnection.await(new GfsJobFiles(gfs.gfs(), gfs.system()).listing(List.of(path)))
-            .checked(parameters)
-            .files();
+    LogSource source = LogSource.of(new GfsJobFiles(gfs.gfs(), gfs.system()));
+    LoggedInput input = GfsConnection.await(LoggedInput.of(source, List.of(path), parameters));
+    var files = input.listing().files();
     TableHead head = new TableHead(List.of(), List.of());
+    for (TableShape table : input.tables().values()) {
+      head = head.followedBy(new TableHead(table.columns(), List.of()));
+    }
     for (int i = 0; i < Math.min(MOST_FILES, files.size()) && head.rows().size() < rows; i++) {
       FileStatus file = GfsConnection.await(gfs.gfs().stat(files.get(i).path()));
       if (file.length() != files.get(i).length()) {
@@ -92,7 +100,11 @@ final class GfsHeadCommand extends FileCommand {
       head =
           head.followedBy(
               TableHead.of(
-                  file.path(), new InGfs(gfs, file), parameters, rows - head.rows().size()));
+                  file.path(),
+                  new InGfs(gfs, file),
+                  Optional.ofNullable(input.logged().get(files.get(i).path())),
+                  parameters,
+                  rows - head.rows().size()));
     }
     return head;
   }

@@ -369,7 +369,7 @@ final class MrJobCommands {
     @Option(
         names = "--to",
         paramLabel = "FORMAT",
-        description = "parquet, csv or json-lines (default: parquet).")
+        description = "parquet, delta, csv or json-lines (default: parquet).")
     private String format;
 
     @Option(

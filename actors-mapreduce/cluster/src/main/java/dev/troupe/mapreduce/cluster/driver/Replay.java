@@ -21,6 +21,7 @@ import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.logged.TableShape;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -104,6 +105,13 @@ final class Replay implements ChainRun.Backend {
   @Override
   public Optional<String> newestOutput() {
     return listed(() -> table.newestFile().stream().toList()).stream().findFirst();
+  }
+
+  @Override
+  public Optional<TableShape> loggedTable(String path) {
+    List<String> texts =
+        listed(() -> cluster.loggedTable(path).map(TableShape::toTexts).orElse(List.of()));
+    return texts.isEmpty() ? Optional.empty() : Optional.of(TableShape.parse(texts));
   }
 
   private void keepIfWarning(String counter, long amount) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.formats.metadata.ParquetMetadata;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
@@ -52,7 +53,7 @@ final class Footer {
   /**
    * The pages of one leaf in one row group.
    *
-   * @param statistics null if there are none, or the job has no filter
+   * @param statistics null if there are none, or nobody needs them
    */
   record Chunk(
       Range range,
@@ -65,6 +66,7 @@ final class Footer {
 
   private final Split split;
   private final boolean filtered;
+  private final boolean keepsStatistics;
   private final long dataEnd;
   private final List<SchemaElement> elements = new ArrayList<>();
   private final List<Group> groups = new ArrayList<>();
@@ -76,7 +78,18 @@ final class Footer {
   private int skippedGroups;
 
   Footer(RandomInput file, Split split, InputFilter filter) throws IOException {
+    this(file, split, filter, !filter.terms().isEmpty());
+  }
+
+  /** Keeps all row groups, with their statistics. */
+  static Footer withStatistics(RandomInput file) throws IOException {
+    return new Footer(file, FileList.whole("", file.length()), InputFilter.NONE, true);
+  }
+
+  private Footer(RandomInput file, Split split, InputFilter filter, boolean keepsStatistics)
+      throws IOException {
     this.split = split;
+    this.keepsStatistics = keepsStatistics;
     filtered = !filter.terms().isEmpty();
     Range range = range(file);
     dataEnd = range.start();
@@ -223,7 +236,7 @@ final class Footer {
         chunk.codec,
         chunk.num_values,
         chunk.total_uncompressed_size,
-        filtered ? chunk.statistics : null);
+        keepsStatistics ? chunk.statistics : null);
   }
 
   SchemaNode schema() {

@@ -93,4 +93,10 @@ public final class ParquetFormat implements BinaryFormat {
         TableParameters.writesTimesAsText(parameters),
         out);
   }
+
+  /** A writer as a job has it by default. */
+  public static RowWriter writer(List<Column> columns, OutputStream out) throws IOException {
+    LibraryLog.quiet();
+    return new ParquetWriter(columns, Compression.named("snappy"), false, true, out);
+  }
 }

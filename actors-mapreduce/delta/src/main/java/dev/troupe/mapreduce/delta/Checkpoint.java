@@ -1,0 +1,167 @@
+package dev.troupe.mapreduce.delta;
+
+import static dev.troupe.mapreduce.task.table.Column.Kind.BOOLEAN;
+import static dev.troupe.mapreduce.task.table.Column.Kind.INT;
+import static dev.troupe.mapreduce.task.table.Column.Kind.LONG;
+import static dev.troupe.mapreduce.task.table.Column.Kind.STRING;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.formats.parquet.ParquetFormat;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.RowWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.Done;
+
+/** Writes a snapshot as a classic checkpoint, which every table allows ("Checkpoint Schema"). */
+final class Checkpoint {
+
+  private static final String INTERVAL = "delta.checkpointInterval";
+  private static final String RETENTION = "delta.deletedFileRetentionDuration";
+  private static final Pattern PERIOD =
+      Pattern.compile("(?i)(?:interval +)?(\\d{1,6}) +(hour|day|week)s?");
+
+  private static final List<Column> COLUMNS =
+      List.of(
+          record(
+              "protocol",
+              Column.of("minReaderVersion", INT),
+              Column.of("minWriterVersion", INT),
+              list("readerFeatures"),
+              list("writerFeatures")),
+          record(
+              "metaData",
+              Column.of("id", STRING),
+              Column.of("name", STRING),
+              Column.of("description", STRING),
+              record("format", Column.of("provider", STRING), map("options")),
+              Column.of("schemaString", STRING),
+              list("partitionColumns"),
+              Column.of("createdTime", LONG),
+              map("configuration")),
+          record(
+              "txn",
+              Column.of("appId", STRING),
+              Column.of("version", LONG),
+              Column.of("lastUpdated", LONG)),
+          record(
+              "domainMetadata",
+              Column.of("domain", STRING),
+              Column.of("configuration", STRING),
+              Column.of("removed", BOOLEAN)),
+          record(
+              "add",
+              Column.of("path", STRING),
+              map("partitionValues"),
+              Column.of("size", LONG),
+              Column.of("modificationTime", LONG),
+              Column.of("dataChange", BOOLEAN),
+              Column.of("stats", STRING),
+              map("tags")),
+          record(
+              "remove",
+              Column.of("path", STRING),
+              Column.of("deletionTimestamp", LONG),
+              Column.of("dataChange", BOOLEAN),
+              Column.of("extendedFileMetadata", BOOLEAN),
+              map("partitionValues"),
+              Column.of("size", LONG)));
+
+  private Checkpoint() {}
+
+  private static Column record(String name, Column... fields) {
+    return Column.of(name, Column.Kind.RECORD, List.of(fields));
+  }
+
+  private static Column list(String name) {
+    return Column.of(name, Column.Kind.LIST, List.of(Column.of("element", STRING)));
+  }
+
+  private static Column map(String name) {
+    return Column.of(
+        name, Column.Kind.MAP, List.of(Column.of("key", STRING), Column.of("value", STRING)));
+  }
+
+  /** A table that asks for another form of statistics is left to its other writers. */
+  static boolean isDue(Snapshot table, long entries) {
+    Action properties = table.properties();
+    String interval = properties.textOr(INTERVAL, "");
+    return entries >= (interval.matches("\\d{1,9}") ? Integer.parseInt(interval) : 10)
+        && !properties.isTrue("delta.checkpoint.writeStatsAsStruct")
+        && !properties.textOr("delta.checkpoint.writeStatsAsJson", "").equalsIgnoreCase("false");
+  }
+
+  static CompletionStage<Done> write(JobFiles files, Snapshot table, long millis) {
+    Features.checkWriter(table, false);
+    long expired = expiredBefore(table, millis);
+    List<Collection<Action>> actions =
+        List.of(
+            List.of(table.protocol()),
+            List.of(table.metadata()),
+            table.transactions.values(),
+            table.domains.values().stream().filter(domain -> !domain.isTrue("removed")).toList(),
+            table.files(),
+            table.tombstones.values().stream()
+                .filter(
+                    file ->
+                        file.has("deletionTimestamp")
+                            && file.number("deletionTimestamp") >= expired)
+                .filter(file -> !file.has("deletionVector"))
+                .toList());
+    String folder = table.table + "/" + LogSegment.FOLDER + "/";
+    long size = actions.stream().mapToLong(Collection::size).sum();
+    byte[] hint = LogFiles.bytes(List.of(Action.of("version", table.version(), "size", size)));
+    return files
+        .write(folder + LogSegment.name(table.version()) + ".checkpoint.parquet", bytes(actions))
+        .thenCompose(written -> files.write(folder + "_last_checkpoint", hint));
+  }
+
+  /** A vacuum keeps the files of tombstones, so none goes by a period that we cannot read. */
+  private static long expiredBefore(Snapshot table, long millis) {
+    Matcher period = PERIOD.matcher(table.properties().textOr(RETENTION, "1 week").strip());
+    if (!period.matches()) {
+      return Long.MIN_VALUE;
+    }
+    String unit = period.group(2);
+    long hours = unit.equalsIgnoreCase("hour") ? 1 : unit.equalsIgnoreCase("day") ? 24 : 7 * 24;
+    return millis - Duration.ofHours(hours * Long.parseLong(period.group(1))).toMillis();
+  }
+
+  /** Takes the actions of each column. */
+  private static byte[] bytes(List<Collection<Action>> actions) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (RowWriter out = ParquetFormat.writer(COLUMNS, bytes)) {
+      for (int i = 0; i < COLUMNS.size(); i++) {
+        Object[] row = new Object[COLUMNS.size()];
+        for (Action action : actions.get(i)) {
+          row[i] = typed(action.with("dataChange", false).fields(), COLUMNS.get(i));
+          out.write(row);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /** JSON has one type of whole numbers, and an action may have fields that are not kept. */
+  private static Object typed(Object value, Column column) {
+    if (column.kind() == Column.Kind.RECORD && value instanceof Map<?, ?> fields) {
+      Map<String, Object> known = new HashMap<>();
+      column.children().forEach(one -> known.put(one.name(), typed(fields.get(one.name()), one)));
+      return known;
+    }
+    return column.kind() == INT && value instanceof Number number
+        ? (Object) number.intValue()
+        : value;
+  }
+}

@@ -1,0 +1,173 @@
+package dev.troupe.mapreduce.delta;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Refuses a table that demands of its readers or writers what we do not do ("Table Features"). */
+final class Features {
+
+  private static final int NEWEST_READER = 3;
+
+  /** Of column mapping only the mode {@code none}. */
+  private static final Set<String> READ =
+      Set.of(
+          "columnMapping",
+          "timestampNtz",
+          "typeWidening",
+          "typeWidening-preview",
+          "v2Checkpoint",
+          "vacuumProtocolCheck");
+
+  private static final int NEWEST_WRITER = 7;
+
+  /** Besides those that are read. Most of these are refused once a table makes use of them. */
+  private static final Set<String> WRITTEN =
+      Set.of(
+          "allowColumnDefaults",
+          "appendOnly",
+          "changeDataFeed",
+          "checkConstraints",
+          "domainMetadata",
+          "generatedColumns",
+          "identityColumns",
+          "invariants");
+
+  /** The features that a column uses, by the beginning of a key in its metadata. */
+  private static final Map<String, String> OF_COLUMNS =
+      Map.of(
+          "delta.invariants", "invariants",
+          "delta.generationExpression", "generatedColumns",
+          "delta.identity.", "identityColumns");
+
+  private static final String LOCAL_TIMES = "timestampNtz";
+
+  private Features() {}
+
+  static void checkReader(Snapshot table) {
+    long version = table.protocol().number("minReaderVersion");
+    Set<String> lacking = new TreeSet<>(table.protocol().texts("readerFeatures"));
+    boolean maps = version == 2 || lacking.contains("columnMapping");
+    lacking.removeAll(READ);
+    if (version > NEWEST_READER) {
+      lacking.add("reader version " + version);
+    }
+    if (maps
+        && !table
+            .properties()
+            .textOr("delta.columnMapping.mode", "none")
+            .equalsIgnoreCase("none")) {
+      lacking.add("columnMapping");
+    }
+    if (table.files().stream().anyMatch(file -> file.has("deletionVector"))) {
+      lacking.add("deletionVectors");
+    }
+    String format = table.metadata().object("format").text("provider");
+    if (!format.equalsIgnoreCase("parquet")) {
+      lacking.add("files of " + format);
+    }
+    if (!lacking.isEmpty()) {
+      throw new InvalidJobException(
+          ("%s is a table of Delta Lake whose readers need %s, which Troupe lacks; copy it to a"
+                  + " table without that, or use ALTER TABLE ... DROP FEATURE in Spark")
+              .formatted(table.table, String.join(" and ", lacking)));
+    }
+  }
+
+  static void checkWriter(Snapshot table, boolean replaces) {
+    long version = table.protocol().number("minWriterVersion");
+    Set<String> lacking = new TreeSet<>(table.protocol().texts("writerFeatures"));
+    lacking.removeAll(READ);
+    lacking.removeAll(WRITTEN);
+    if (version > NEWEST_WRITER) {
+      lacking.add("writer version " + version);
+    }
+    for (Object property : table.properties().fields().keySet()) {
+      if (property.toString().toLowerCase(Locale.ROOT).startsWith("delta.constraints.")) {
+        lacking.add("checkConstraints (" + property + ")");
+      }
+    }
+    Schema.walk(table.schema()).forEach(field -> lacking.addAll(usedBy(field)));
+    if (replaces && table.properties().isTrue("delta.enableChangeDataFeed")) {
+      lacking.add("changeDataFeed (but for appends)");
+    }
+    if (!lacking.isEmpty()) {
+      throw new InvalidJobException(
+          ("%s is a table of Delta Lake whose writers need %s, which Troupe lacks; write another"
+                  + " table, and insert its rows with Spark or deltalake")
+              .formatted(table.table, String.join(" and ", lacking)));
+    } else if (replaces && table.properties().isTrue("delta.appendOnly")) {
+      throw new InvalidJobException(
+          table.table + " has the property delta.appendOnly, so it takes only --mode append");
+    }
+  }
+
+  private static List<String> usedBy(Action field) {
+    Set<?> keys = field.object("metadata").fields().keySet();
+    return OF_COLUMNS.keySet().stream()
+        .filter(prefix -> keys.stream().anyMatch(key -> key.toString().startsWith(prefix)))
+        .map(prefix -> OF_COLUMNS.get(prefix) + " (column " + field.text("name") + ")")
+        .toList();
+  }
+
+  /** Says which column has a type that jobs do not write, or a NOT NULL that no footer proves. */
+  static Optional<String> unwritableColumn(Action schema) {
+    for (Action field : schema.objects("fields")) {
+      Optional<String> type =
+          Schema.typeNames(field).filter(Set.of("byte", "short", "void")::contains).findFirst();
+      if (type.isPresent()) {
+        return Optional.of(
+            "its column %s has the type %s, which Troupe does not write"
+                .formatted(field.text("name"), type.get()));
+      } else if (field.fields().get("type") instanceof Map
+          && Schema.walk(field).anyMatch(Features::isNotNull)) {
+        return Optional.of(
+            "its nested column %s has a NOT NULL, which Troupe does not check"
+                .formatted(field.text("name")));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isNotNull(Action type) {
+    return Stream.of("nullable", "containsNull", "valueContainsNull")
+        .anyMatch(name -> type.has(name) && !type.isTrue(name));
+  }
+
+  /** The oldest protocol for a new table, so that most programs read it. */
+  static Action protocolFor(Action schema) {
+    return hasLocalTimes(schema)
+        ? Action.of(
+            "minReaderVersion",
+            NEWEST_READER,
+            "minWriterVersion",
+            NEWEST_WRITER,
+            "readerFeatures",
+            List.of(LOCAL_TIMES),
+            "writerFeatures",
+            List.of(LOCAL_TIMES))
+        : Action.of("minReaderVersion", 1, "minWriterVersion", 2);
+  }
+
+  /** Says so if the schema needs a newer protocol, which would lock out the table's readers. */
+  static Optional<String> lackedFor(Snapshot table, Action schema) {
+    return hasLocalTimes(schema) && !table.protocol().texts("readerFeatures").contains(LOCAL_TIMES)
+        ? schema.objects("fields").stream()
+            .filter(Features::hasLocalTimes)
+            .findFirst()
+            .map(
+                field ->
+                    "the column %s is a LocalDateTime, and the table lacks the feature %s; use an Instant"
+                        .formatted(field.text("name"), LOCAL_TIMES))
+        : Optional.empty();
+  }
+
+  private static boolean hasLocalTimes(Action type) {
+    return Schema.typeNames(type).anyMatch("timestamp_ntz"::equals);
+  }
+}

@@ -1,0 +1,131 @@
+package dev.troupe.mapreduce.delta;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.logged.TableShape;
+import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.PlainText;
+import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.Scalars;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Reads and writes the partition values of one version ("Partition Value Serialization"). */
+final class PartitionValues {
+
+  /** The zone of instants that name none. Only Spark before Delta Lake 3.3 has used its own. */
+  static final String ZONE = "input.partition-time-zone";
+
+  /** deltalake writes bytes as such text, and Spark as UTF-8. */
+  private static final Pattern ESCAPED_BYTES = Pattern.compile("(?:\\\\u00\\p{XDigit}{2})++");
+
+  private static final DateTimeFormatter LOCAL =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS", Locale.ROOT);
+  private static final DateTimeFormatter IN_UTC =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  private final String table;
+  private final List<Column> columns;
+  private final Scalars scalars;
+
+  /** The files of one partition share its map. */
+  private final Map<Action, Map<String, Object>> parsed = new HashMap<>();
+
+  PartitionValues(Snapshot snapshot, Parameters parameters) {
+    table = snapshot.table;
+    columns = columnsOf(snapshot.shape());
+    try {
+      scalars =
+          new Scalars(
+              new Parameters(Map.of("input.time-zone", parameters.get(ZONE, "UTC"))),
+              Rows.Syntax.JSON);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidJobException(ZONE + ": " + e.getCause().getMessage(), e);
+    }
+  }
+
+  private static List<Column> columnsOf(TableShape shape) {
+    return shape.columns().stream()
+        .filter(column -> shape.partitionedBy().contains(column.name()))
+        .toList();
+  }
+
+  /** A file's plain values as the log has them. */
+  static Map<String, String> texts(TableShape shape, Map<String, Object> values) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    for (Column column : columnsOf(shape)) {
+      Object value = values.get(column.name());
+      texts.put(column.name(), value == null ? null : text(value, column));
+    }
+    return texts;
+  }
+
+  private static String text(Object value, Column column) {
+    if (value instanceof LocalDateTime time) {
+      return LOCAL.format(time);
+    } else if (value instanceof Instant time) {
+      return IN_UTC.format(time);
+    }
+    return PlainText.of(
+        value instanceof BigDecimal number ? number.setScale(column.scale()) : value);
+  }
+
+  /** The plain values of a file, by their columns. */
+  Map<String, Object> of(Action file) {
+    try {
+      return parsed.computeIfAbsent(file.object("partitionValues"), this::parse);
+    } catch (BadValue e) {
+      throw new InvalidJobException(
+          "the log of %s is damaged at %s, %s".formatted(table, file.text("path"), e.getMessage()),
+          e);
+    }
+  }
+
+  private Map<String, Object> parse(Action texts) {
+    Map<String, Object> values = new HashMap<>();
+    columns.forEach(column -> values.put(column.name(), null));
+    texts
+        .fields()
+        .forEach(
+            (name, text) -> {
+              for (Column column : columns) {
+                if (text != null && column.name().equalsIgnoreCase(name.toString())) {
+                  values.put(column.name(), parse(text.toString(), column));
+                }
+              }
+            });
+    return values;
+  }
+
+  private Object parse(String text, Column column) {
+    if (text.isEmpty()) {
+      return null;
+    } else if (column.kind() == Column.Kind.BYTES) {
+      return ESCAPED_BYTES.matcher(text).matches()
+          ? HexFormat.of().parseHex(text.replace("\\u00", ""))
+          : text.getBytes(UTF_8);
+    }
+    try {
+      Object value = scalars.convert(text, column.kind());
+      return value instanceof BigDecimal number && number.scale() < column.scale()
+          ? number.setScale(column.scale())
+          : value;
+    } catch (BadValue e) {
+      throw e.in(column.name());
+    }
+  }
+}

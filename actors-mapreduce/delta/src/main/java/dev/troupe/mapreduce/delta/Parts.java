@@ -1,0 +1,193 @@
+package dev.troupe.mapreduce.delta;
+
+import static java.time.temporal.ChronoUnit.MILLIS;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.formats.parquet.FileStatistics;
+import dev.troupe.mapreduce.formats.parquet.ParquetFormat;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.FileTree.Entry;
+import dev.troupe.mapreduce.task.filter.InputFilter;
+import dev.troupe.mapreduce.task.input.Outlines;
+import dev.troupe.mapreduce.task.logged.LogSource;
+import dev.troupe.mapreduce.task.logged.Partitions;
+import dev.troupe.mapreduce.task.logged.TableShape;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.FolderColumns;
+import dev.troupe.mapreduce.task.table.PlainText;
+import dev.troupe.mapreduce.task.table.RandomInput.Range;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+
+/**
+ * A run's finished files, as the log will describe them. They have their partition columns too, so
+ * their footers tell the whole schema.
+ *
+ * @param shape empty if the run has no file, and its job has not told its columns
+ */
+record Parts(Optional<TableShape> shape, List<Part> all) {
+
+  /** As Spark's {@code delta.dataSkippingNumIndexedCols}. */
+  private static final int COLUMNS_WITH_STATISTICS = 32;
+
+  /**
+   * One file.
+   *
+   * @param path within the table
+   * @param partition plain values by their columns
+   * @param withNulls the columns that lack a value in some row
+   */
+  record Part(
+      String path,
+      long size,
+      Map<String, Object> partition,
+      String statistics,
+      Set<String> withNulls) {}
+
+  static CompletionStage<Parts> in(LogSource source, String staged, TableWrite write) {
+    AtomicReference<TableShape> shape = new AtomicReference<>();
+    return source
+        .listing(List.of(staged))
+        .thenCompose(
+            found ->
+                Batches.flatMap(
+                    found.files(),
+                    file ->
+                        footer(source, file, new FileEnd(new byte[0], file.length()))
+                            .thenApply(end -> List.of(part(staged, file, end, shape)))))
+        .thenApply(
+            all ->
+                new Parts(
+                    Optional.ofNullable(shape.get())
+                        .or(() -> write.columns().map(own -> shapeOf(own, write.foldersBy()))),
+                    all));
+  }
+
+  /** The columns as Parquet stores them. */
+  static TableShape shapeOf(List<Column> columns, List<String> partitionedBy) {
+    return new TableShape(Schema.columns(Schema.of(columns)), partitionedBy);
+  }
+
+  private static CompletionStage<FileEnd> footer(LogSource source, Entry file, FileEnd known) {
+    BinaryFormat.Needs needs;
+    try {
+      needs = new ParquetFormat().needs(known, end(file), name -> false, InputFilter.NONE);
+    } catch (IOException e) {
+      throw noParquet(file, e);
+    }
+    if (needs.complete()) {
+      return completedFuture(known);
+    }
+    Range range = needs.ranges().get(0);
+    return source
+        .read(new Split(file.path(), range.start(), range.end(), file.length(), file.fileId()))
+        .thenCompose(
+            bytes -> {
+              if (bytes.length < range.length()) {
+                throw noParquet(file, new IOException("it ends too early"));
+              }
+              return footer(source, file, new FileEnd(bytes, file.length()));
+            });
+  }
+
+  private static Split end(Entry file) {
+    return Outlines.end(FileList.whole(file.path(), file.length()));
+  }
+
+  private static InvalidJobException noParquet(Entry file, IOException cause) {
+    return new InvalidJobException(
+        "a table of Delta Lake takes Parquet, which %s is not: %s"
+            .formatted(file.path(), cause.getMessage()),
+        cause);
+  }
+
+  private static Part part(
+      String staged, Entry file, FileEnd end, AtomicReference<TableShape> ofAll) {
+    String path = file.path().substring(staged.length() + 1);
+    Map<String, String> folders = FolderColumns.of(path);
+    FileStatistics statistics;
+    TableShape shape;
+    try {
+      statistics = FileStatistics.of(end);
+      shape =
+          shapeOf(
+              new ParquetFormat().outline(end, end(file)).columns(), List.copyOf(folders.keySet()));
+    } catch (IOException e) {
+      throw noParquet(file, e);
+    }
+    ofAll.compareAndSet(null, shape);
+    if (!shape.equals(ofAll.get())
+        || !ColumnNames.of(shape.columns()).containsAll(folders.keySet())) {
+      throw new InvalidJobException(
+          file.path() + " was not written with output.kind=delta and the other parts' columns");
+    }
+    Map<String, Object> partition = new HashMap<>();
+    for (Column column : shape.columns()) {
+      if (folders.containsKey(column.name())) {
+        partition.put(column.name(), Partitions.value(folders.get(column.name()), column));
+      }
+    }
+    return new Part(
+        path,
+        file.length(),
+        partition,
+        asJson(statistics, shape),
+        statistics.columns().keySet().stream()
+            .filter(name -> statistics.columns().get(name).missing() > 0)
+            .collect(Collectors.toSet()));
+  }
+
+  /** "Per-file Statistics". */
+  private static String asJson(FileStatistics file, TableShape shape) {
+    Map<String, Object> least = new LinkedHashMap<>();
+    Map<String, Object> greatest = new LinkedHashMap<>();
+    Map<String, Object> missing = new LinkedHashMap<>();
+    for (Column column : shape.columns()) {
+      FileStatistics.OfColumn own = file.columns().get(column.name());
+      if (own != null
+          && !shape.partitionedBy().contains(column.name())
+          && missing.size() < COLUMNS_WITH_STATISTICS) {
+        missing.put(column.name(), own.missing());
+        if (column.kind() != Column.Kind.BYTES && isExact(own.least()) && isExact(own.greatest())) {
+          least.put(column.name(), bound(own.least(), 0));
+          greatest.put(column.name(), bound(own.greatest(), 999_999));
+        }
+      }
+    }
+    return PlainText.json(
+        Action.of(
+                "numRecords", file.rows(),
+                "minValues", least,
+                "maxValues", greatest,
+                "nullCount", missing)
+            .fields());
+  }
+
+  /** Readers round decimals in JSON, and differ on local times and on far years. */
+  private static boolean isExact(Object bound) {
+    return (bound instanceof Instant || bound instanceof LocalDate)
+        ? bound.toString().matches("(19|[2-8]\\d)\\d\\d-.*")
+        : bound instanceof Integer || bound instanceof Long || bound instanceof String;
+  }
+
+  /** An instant is rounded outwards to the milliseconds that the log has. */
+  private static Object bound(Object value, int nanos) {
+    return value instanceof Instant time ? time.plusNanos(nanos).truncatedTo(MILLIS) : value;
+  }
+}

@@ -1,0 +1,150 @@
+package dev.troupe.mapreduce.delta;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.commit.Unconfirmed;
+import dev.troupe.mapreduce.commit.WriteMode;
+import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.logged.LogSource;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.apache.pekko.Done;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits a run's parts by optimistic concurrency control. The next entry of the log is written
+ * beside them, and one step of the GFS master moves both into the table, unless the entry's name is
+ * taken. So a run that never commits leaves nothing there.
+ */
+final class Transaction {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Transaction.class);
+
+  /** Each reads only the new entries, so that it keeps up with a busy writer. */
+  private static final int MOST_TRIES = 20;
+
+  private final JobFiles files;
+  private final TableWrite write;
+  private final String staged;
+  private final Parts parts;
+  private final LogFiles log;
+  private final String tableId;
+
+  /** The version up to which no entry conflicts with the run. */
+  private long checked;
+
+  Transaction(JobFiles files, TableWrite write, String state, String staged, Parts parts) {
+    this.files = files;
+    this.write = write;
+    this.staged = staged;
+    this.parts = parts;
+    log = new LogFiles(LogSource.of(files), write.table());
+    String[] begun = state.split(" ", 2);
+    checked = Long.parseLong(begun[0]);
+    tableId = begun[1];
+  }
+
+  /** What a commit must know of the table as its run has found it. */
+  static String state(Snapshot table) {
+    return table.version() + " " + idOf(table);
+  }
+
+  private static String idOf(Snapshot table) {
+    return table.exists() ? table.metadata().text("id") : "";
+  }
+
+  /** False if other writers were first each time. */
+  CompletionStage<Boolean> commit() {
+    return log.listIfThere()
+        .thenCompose(log::newest)
+        .thenCompose(table -> tries(table, MOST_TRIES));
+  }
+
+  private CompletionStage<Boolean> tries(Snapshot table, int left) {
+    return left == 0
+        ? completedFuture(false)
+        : log.listIfThere()
+            .thenCompose(
+                listing ->
+                    listing.latest() < table.version()
+                        ? completedFuture(false)
+                        : log.advance(table, listing).thenCompose(now -> once(now, listing, left)));
+  }
+
+  private CompletionStage<Boolean> once(Snapshot table, LogSegment.Listing listing, int left) {
+    CommitRules rules = new CommitRules(table, write);
+    if (rules.isRepeat()) {
+      return completedFuture(true);
+    } else if (table.version() < checked || !(tableId.isEmpty() || tableId.equals(idOf(table)))) {
+      throw new InvalidJobException(
+          write.table() + " was deleted or made anew since this run began; run it again");
+    }
+    long millis = System.currentTimeMillis();
+    List<Action> entry = rules.entry(parts, millis);
+    return checkConflicts(rules, listing)
+        .thenCompose(none -> Unconfirmed.checkFirst(files, write))
+        .thenCompose(first -> stage(table.version() + 1, entry))
+        .thenCompose(
+            ready -> files.merge(FolderMerge.adding(staged, write.table(), write.receipt())))
+        .thenCompose(
+            outcome ->
+                outcome == FolderMerge.Outcome.MERGED
+                    ? checkpointIfDue(table, listing, millis).thenApply(done -> true)
+                    : tries(table, left - 1));
+  }
+
+  private CompletionStage<Void> checkConflicts(CommitRules rules, LogSegment.Listing listing) {
+    if (write.mode() == WriteMode.APPEND) {
+      return completedFuture(null);
+    }
+    Predicate<Action> replaced = rules.replaced(parts);
+    return log.read(
+            listing.after(checked, listing.latest()),
+            (kind, action) -> rules.checkConflict(replaced, kind, action))
+        .thenRun(() -> checked = listing.latest());
+  }
+
+  /**
+   * The entries of earlier tries go only after the new one is there. So a second committer of this
+   * run, such as a deposed coordinator, never moves the parts without an entry.
+   */
+  private CompletionStage<List<Done>> stage(long version, List<Action> entry) {
+    String path = staged + "/" + LogSegment.entryPath(version);
+    String folder = staged + "/" + LogSegment.FOLDER;
+    return files
+        .write(path, LogFiles.bytes(entry))
+        .thenCompose(written -> files.names(folder))
+        .thenCompose(
+            names ->
+                Batches.flatMap(
+                    names.stream()
+                        .map(name -> folder + "/" + name)
+                        .filter(other -> other.endsWith(".json") && other.compareTo(path) < 0)
+                        .toList(),
+                    earlier -> files.delete(earlier).thenApply(List::of)));
+  }
+
+  /** The run has taken effect, so a failure only leaves the checkpoint to the next one. */
+  private CompletionStage<Done> checkpointIfDue(
+      Snapshot table, LogSegment.Listing before, long millis) {
+    long last = before.checkpoints().isEmpty() ? 0 : before.checkpoints().lastKey();
+    if (!table.exists() || !Checkpoint.isDue(table, table.version() + 1 - last)) {
+      return completedFuture(Done.getInstance());
+    }
+    return log.list()
+        .thenCompose(listing -> log.advance(table, listing))
+        .thenCompose(now -> Checkpoint.write(files, now, millis))
+        .exceptionally(
+            failure -> {
+              LOG.warn("{} got no checkpoint: {}", write.table(), JobFilesException.text(failure));
+              return Done.getInstance();
+            });
+  }
+}

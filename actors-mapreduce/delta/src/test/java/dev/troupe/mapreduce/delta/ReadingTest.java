@@ -1,0 +1,332 @@
+package dev.troupe.mapreduce.delta;
+
+import static dev.troupe.mapreduce.delta.Logs.ID;
+import static dev.troupe.mapreduce.delta.Logs.OLDEST;
+import static dev.troupe.mapreduce.delta.Logs.json;
+import static dev.troupe.mapreduce.delta.Logs.metadata;
+import static dev.troupe.mapreduce.delta.Logs.protocol;
+import static dev.troupe.mapreduce.delta.Logs.remove;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.pipeline.Condition;
+import dev.troupe.mapreduce.pipeline.Inputs;
+import dev.troupe.mapreduce.pipeline.Output;
+import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.LocalRunner;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.table.Convert;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Local runs read the version that the log describes. */
+class ReadingTest {
+  @TempDir Path folder;
+  private Path table;
+  private int runs;
+  private Map<String, Long> counters;
+
+  @BeforeEach
+  void place() throws IOException {
+    table = folder.toRealPath().resolve("t");
+  }
+
+  private Path file(String name, byte[] bytes) throws IOException {
+    Files.createDirectories(table.resolve(name).getParent());
+    return Files.write(table.resolve(name), bytes);
+  }
+
+  /** Writes a file with one row, and returns its action. */
+  private String add(String name, long id, String partition) throws IOException {
+    return Logs.add(name, Files.size(file(name, Logs.parquet(List.of(ID), id))), partition);
+  }
+
+  private Path entry(long version, String... lines) throws IOException {
+    return Files.write(file(LogSegment.entryPath(version), new byte[0]), List.of(lines));
+  }
+
+  private Path run(Chain chain, String input, String... parameters) throws Exception {
+    Path output = folder.resolve("out-" + runs++);
+    counters =
+        LocalRunner.run(chain, List.of(input), output.toString(), Logs.parameters(parameters));
+    return output;
+  }
+
+  private static List<String> lines(Path output) throws IOException {
+    List<String> lines = new ArrayList<>();
+    try (Stream<Path> files = Files.list(output)) {
+      for (Path file : files.sorted().toList()) {
+        Files.readAllLines(file).forEach(line -> lines.add(line.replace('"', '\'')));
+      }
+    }
+    return lines;
+  }
+
+  private List<String> rows(String suffix, String... parameters) throws Exception {
+    String[] all =
+        Stream.concat(Stream.of("output.kind=json-lines"), Stream.of(parameters))
+            .toArray(String[]::new);
+    return lines(run(new Convert(), table + suffix, all));
+  }
+
+  private void assertRefused(String suffix, String... words) {
+    assertThatThrownBy(() -> rows(suffix)).hasMessageContainingAll(words);
+  }
+
+  @Test
+  void eachVersionHasItsOwnFilesAndColumns() throws Exception {
+    entry(0, OLDEST, metadata("", "", "id long"), add("a", 1, ""), add("b", 2, ""));
+    entry(1, remove("a"), add("_c", 3, ""), json("{'someNewAction':{}}"));
+    entry(2, metadata("", "", "note string", "id long"));
+    add("uncommitted", 4, "");
+
+    assertThat(rows("@v0")).containsExactly("{'id':1}", "{'id':2}");
+    assertThat(rows("@v1")).containsExactly("{'id':3}", "{'id':2}");
+    assertThat(rows("")).containsExactly("{'note':null,'id':3}", "{'note':null,'id':2}");
+    assertThat(counters).doesNotContainKey(Counters.HIDDEN_FILES);
+    assertThat(rows("", "input.ignore-table-log=true")).hasSize(3);
+    assertRefused("@v3", "has no version 3; its newest is 2");
+  }
+
+  @Test
+  void aFolderAboveATableHasOtherFilesToo() throws Exception {
+    table = table.resolve("lake/shop=7");
+    entry(0, OLDEST, metadata("", "", "id long"), add("a", 1, ""));
+    add("stale", 2, "");
+    add("../shop=8/plain", 3, "");
+    table = table.getParent();
+
+    assertThat(rows("")).containsExactlyInAnyOrder("{'id':1,'shop':7}", "{'id':3,'shop':8}");
+  }
+
+  @Test
+  void pathsAreUrisAndMayBeAbsolute() throws Exception {
+    long size = Files.size(file("a b+%:", Logs.parquet(List.of(ID), 1L)));
+    Path outside = file("../elsewhere", Logs.parquet(List.of(ID), 2L)).normalize();
+    entry(
+        0,
+        OLDEST,
+        metadata("", "", "id long"),
+        Logs.add("a%20b+%25%3A", size, ""),
+        Logs.add(outside.toUri().toString(), size, ""),
+        add("c", 3, ""));
+    entry(1, remove("file:" + table + "/c"));
+
+    assertThat(rows("")).containsExactlyInAnyOrder("{'id':1}", "{'id':2}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "string|'007'|'007'",
+        "string|''|null",
+        "integer|null|null",
+        "decimal(5,2)|'1.5'|1.50",
+        "boolean|'true'|true",
+        "double|'1.0E10'|1.0E10",
+        "binary|'\\\\u0001\\\\u00FF'|'Af8='",
+        "timestamp|'2026-12-01 09:00:00'|'2026-12-01T00:00:00Z'",
+        "timestamp|'2026-12-01T09:00:00.000001Z'|'2026-12-01T09:00:00.000001Z'",
+        "timestamp_ntz|'2026-12-01 09:00:00.5'|'2026-12-01T09:00:00.5'"
+      })
+  void partitionValuesComeFromTheLog(String type, String inLog, String value) throws Exception {
+    entry(0, OLDEST, metadata("'p'", "", "p " + type, "id long"), add("p=9/a", 1, "'p':" + inLog));
+
+    assertThat(rows("", "input.partition-time-zone=Asia/Tokyo"))
+        .containsExactly("{'p':" + value + ",'id':1}");
+  }
+
+  @Test
+  void olderFilesGetTheTablesTypes() throws Exception {
+    Column address = Column.of("address", Kind.RECORD, List.of(Column.of("zip", Kind.INT)));
+    byte[] old =
+        Logs.parquet(
+            List.of(Column.of("N", Kind.INT), Column.of("at", Kind.DATE_TIME), address),
+            1,
+            LocalDateTime.of(2026, 12, 1, 9, 0),
+            Map.of("zip", 5));
+    file("a", old);
+    String wider =
+        "{'type':'struct','fields':[%s,%s]}"
+            .formatted(Logs.field("zip long"), Logs.field("city string"));
+    entry(
+        0,
+        OLDEST,
+        metadata("", "", "n double", "at timestamp", "address :" + wider),
+        Logs.add("a", old.length, ""));
+
+    assertThat(rows(""))
+        .containsExactly("{'n':1.0,'at':'2026-12-01T09:00:00Z','address':{'zip':5,'city':null}}");
+  }
+
+  record Sale(long id, int day, Optional<String> note) {}
+
+  static final class SecondDay implements Pipeline {
+    @Override
+    public Output define(Inputs in) {
+      return in.read(Sale.class).where(Sale::day, Condition.is(2)).write(OutputKind.JSON_LINES);
+    }
+  }
+
+  @Test
+  void aFilterSkipsByTheLogAndNotByFolders() throws Exception {
+    entry(
+        0,
+        OLDEST,
+        metadata("'day'", "", "id long", "day integer", "note string"),
+        add("day=1/a", 1, "'day':'2'"),
+        add("day=2/b", 2, "'day':'1'"),
+        add("day=2/c", 3, "'day':null"));
+
+    assertThat(lines(run(new SecondDay(), table.toString())))
+        .containsExactly("{'id':1,'day':2,'note':null}");
+    assertThat(counters).containsEntry(Counters.SKIPPED_FILES, 2L);
+
+    entry(1, metadata("'day'", "", "day integer"));
+    assertThatThrownBy(() -> run(new SecondDay(), table.toString()))
+        .hasMessageContaining(table + ", column id: there is no such column");
+  }
+
+  @Test
+  void aFolderInATableStandsForItsPartition() throws Exception {
+    entry(
+        0,
+        OLDEST,
+        metadata("'day'", "", "id long", "day integer"),
+        add("day=1/a", 1, "'day':'1'"),
+        add("day=01/b", 2, "'day':'01'"),
+        add("day=2/c", 3, "'day':'2'"));
+    entry(1, remove("day=1/a"));
+
+    assertThat(rows("/day=1")).containsExactly("{'id':2,'day':1}");
+    assertThat(rows("@v0/day=1")).hasSize(2);
+    assertThat(rows("/day=[12]")).hasSize(2);
+    assertRefused("/day=1/a", "is none of its partitions");
+    entry(2, add("xy/d", 4, "'day':'3'"));
+    assertRefused("/day=*", "keeps files outside the folders");
+  }
+
+  @Test
+  void aDamagedTableIsRefusedByTheFilesName() throws Exception {
+    entry(0, OLDEST, metadata("", "", "id long"), add("a", 1, ""));
+    entry(1, remove("a"), add("b", 2, ""));
+    entry(3, add("c", 3, ""));
+    assertRefused("", "00000000000000000002.json is missing");
+    entry(2, "{\"add\":");
+    assertRefused("", "00000000000000000002.json is damaged");
+    Files.delete(table.resolve("a"));
+    assertRefused("@v0", "version 0 of", "t/a, which is not there: a vacuum");
+    file("b", new byte[3]);
+    assertRefused("@v1", "t/b has 3 bytes");
+  }
+
+  /** A checkpoint's part that has one action. */
+  private static byte[] part(String kind, Map<String, Object> fields) {
+    List<Column> columns =
+        fields.keySet().stream()
+            .map(name -> Column.of(name, name.equals("size") ? Kind.LONG : Kind.STRING))
+            .toList();
+    return Logs.parquet(List.of(Column.of(kind, Kind.RECORD, columns)), fields);
+  }
+
+  @Test
+  void aCheckpointWithSidecarsStandsForTheEntriesBeforeIt() throws Exception {
+    long size = Files.size(file("a", Logs.parquet(List.of(ID), 1L)));
+    file("_delta_log/_sidecars/s.parquet", part("add", Map.of("path", "a", "size", size)));
+    Files.write(
+        table.resolve(
+            "_delta_log/"
+                + LogSegment.name(5)
+                + ".checkpoint.80a083e8-0000-4000-8000-000000000000.json"),
+        List.of(
+            protocol(3, 7, ",'readerFeatures':['v2Checkpoint']"),
+            metadata("", "", "id long"),
+            json("{'sidecar':{'path':'s.parquet'}}")));
+    entry(6, add("b", 2, ""));
+    file(
+        "_delta_log/" + LogSegment.name(6) + ".checkpoint.0000000001.0000000002.parquet",
+        part("remove", Map.of("path", "a")));
+
+    assertThat(rows("")).containsExactly("{'id':1}", "{'id':2}");
+    assertRefused("@v4", "version 5 is the next that can");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "3|'deletionVectors','timestampNtz'|``|need deletionVectors, which",
+        "3|'somethingNew'|``|somethingNew",
+        "2|``|'delta.columnMapping.mode':'name'|columnMapping",
+        "4|``|``|reader version 4"
+      })
+  void aFeatureThatWeLackIsRefusedByName(
+      int reader, String features, String properties, String name) throws Exception {
+    entry(0, protocol(2, 5, ""), metadata("", "", "id long"), add("a", 1, ""));
+    entry(
+        1,
+        protocol(reader, 7, ",'readerFeatures':[" + features + "]"),
+        metadata("", properties, "id long"));
+
+    assertRefused("", name);
+    assertThat(rows("@v0")).hasSize(1);
+  }
+
+  @Test
+  void aJobOnTextIsRefused() throws Exception {
+    entry(0, OLDEST, metadata("", "", "id long"));
+
+    assertThatThrownBy(
+            () ->
+                run(
+                    steps -> steps.run(new WordCount(), steps.inputs(), Map.of()),
+                    table.toString()))
+        .hasMessageContaining("input.kind=table");
+  }
+
+  @Test
+  void anEmptyTableGivesNoRows() throws Exception {
+    entry(0, OLDEST, metadata("", "", "id long", "day integer"));
+
+    assertThat(lines(run(new SecondDay(), table.toString()))).isEmpty();
+    assertThat(lines(run(new Convert(), table.toString(), "output.kind=csv"))).isEmpty();
+  }
+
+  @Test
+  void aLocalRunWritesANewTable() throws Exception {
+    Path csv = Files.writeString(folder.resolve("in.csv"), "day,id\n2026-12-01,1\n,2\n");
+
+    table = run(new Convert(), csv.toString(), "output.kind=delta", "output.folders-by=day");
+
+    assertThat(rows("@v0")).containsExactly("{'day':'2026-12-01','id':1}", "{'day':null,'id':2}");
+    Path other = Files.writeString(folder.resolve("other.csv"), "id\n3\n");
+    assertThat(
+            lines(
+                run(
+                    new Convert(),
+                    other.toString(),
+                    "output.kind=csv",
+                    "output.types-like=" + table)))
+        .containsExactly("day,id", ",3");
+  }
+}

@@ -1,0 +1,43 @@
+package dev.troupe.mapreduce.task.logged;
+
+import dev.troupe.mapreduce.api.Parameters;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.ServiceLoader;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Reads Delta Lake's log, as a service that the module {@code actors-mapreduce-delta} provides. */
+@InternalApi
+public interface LogReader {
+
+  /** One version of a table. */
+  @InternalApi
+  record Version(long number, TableShape shape, List<DataFile> files) {}
+
+  /**
+   * A file of Parquet.
+   *
+   * @param partition plain values by their columns; null for a missing one
+   */
+  @InternalApi
+  record DataFile(String path, long length, Map<String, Object> partition) {}
+
+  /**
+   * Fails with an {@code InvalidJobException} if the version cannot be read.
+   *
+   * @param version empty for the current one
+   */
+  CompletionStage<Version> read(
+      LogSource source, String folder, OptionalLong version, Parameters parameters);
+
+  /** Of the current version; empty if the folder is no table. */
+  CompletionStage<Optional<TableShape>> shape(LogSource source, String folder);
+
+  /** Empty if the module is missing. */
+  static Optional<LogReader> find() {
+    return ServiceLoader.load(LogReader.class, LogReader.class.getClassLoader()).findFirst();
+  }
+}

@@ -1,0 +1,66 @@
+package dev.troupe.mapreduce.task.logged;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.FileTree.Entry;
+import dev.troupe.mapreduce.task.files.InputListing;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The file system from which a table and its log are read. */
+@InternalApi
+public interface LogSource {
+
+  /** The files that these paths stand for, whatever a log says of them. */
+  CompletionStage<InputListing> listing(List<String> paths);
+
+  CompletionStage<Boolean> exists(String path);
+
+  /** All bytes of a file that is shorter than 2 GiB. */
+  CompletionStage<byte[]> read(Entry file);
+
+  /** A short range of a file. */
+  CompletionStage<byte[]> read(Split range);
+
+  /** A folder's path from the root, without links. */
+  default String absolute(String folder) {
+    return folder;
+  }
+
+  static LogSource of(JobFiles files) {
+    return new LogSource() {
+      @Override
+      public CompletionStage<InputListing> listing(List<String> paths) {
+        return files.listing(paths);
+      }
+
+      @Override
+      public CompletionStage<Boolean> exists(String path) {
+        // GFS refuses a path that leads through a file, or is no path at all.
+        return files
+            .exists(path)
+            .exceptionallyCompose(
+                failure ->
+                    JobFilesException.isLasting(failure)
+                        ? CompletableFuture.completedStage(false)
+                        : CompletableFuture.failedStage(failure));
+      }
+
+      @Override
+      public CompletionStage<byte[]> read(Split range) {
+        return files.read(range);
+      }
+
+      @Override
+      public CompletionStage<byte[]> read(Entry file) {
+        return files.head(
+            FileList.whole(file.path(), file.length()).withFileId(file.fileId()),
+            Math.toIntExact(file.length()));
+      }
+    };
+  }
+}

@@ -1,0 +1,22 @@
+package dev.troupe.mapreduce.task.logged;
+
+import dev.troupe.mapreduce.task.table.Column;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The log's word on one data file.
+ *
+ * @param table the table's folder
+ * @param columns the table's, of which the file may lack some
+ * @param partition plain values that all rows have, by their columns; null for a missing one
+ */
+@InternalApi
+public record LoggedFile(String table, List<Column> columns, Map<String, Object> partition) {
+
+  /** Stands for the file's path where folders give columns: only those above the table do. */
+  public String pathForFolders() {
+    return table + "/";
+  }
+}

@@ -1,0 +1,93 @@
+"""The node, and the other programs that read and write its tables."""
+import datetime, decimal, glob, itertools, os, subprocess
+import pyarrow.parquet as pq
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+numbers = itertools.count()
+BASE_PORT = int(os.environ.get('BASE_PORT', 7900))
+storage = {'AWS_ACCESS_KEY_ID': 'any', 'AWS_SECRET_ACCESS_KEY': 'any', 'AWS_REGION': 'us-east-1',
+           'AWS_ALLOW_HTTP': 'true', 'AWS_ENDPOINT_URL': f'http://127.0.0.1:{BASE_PORT + 10013}'}
+
+
+def attempt(*words):
+    return subprocess.run([os.environ['TROUPE'], *words], text=True, capture_output=True)
+
+
+def troupe(*words):
+    done = attempt(*words)
+    assert done.returncode == 0, (words, done.stdout, done.stderr)
+    return done.stdout
+
+
+def refused(cause, *words):
+    done = attempt(*words)
+    assert done.returncode != 0 and cause in done.stderr, (words, done.stdout, done.stderr)
+    print('  refused:', done.stderr.strip().splitlines()[-1])
+
+
+def start():
+    troupe('up', '--detach', '--nodes', '1', '--with', 's3', '--data', 'data', '--base-port', str(BASE_PORT))
+    troupe('gfs', 'mkdir', '/lake')
+
+
+def plain(value):
+    """Equal for the same value, whichever library has read it."""
+    if isinstance(value, dict):
+        return sorted((name, plain(one)) for name, one in value.items())
+    if isinstance(value, (list, tuple)):
+        return [plain(one) for one in value]
+    if isinstance(value, datetime.datetime):
+        return value.replace(tzinfo=None).isoformat()
+    return value.normalize() if isinstance(value, decimal.Decimal) else value
+
+
+def rows(dictionaries):
+    return sorted(repr(plain(row)) for row in dictionaries)
+
+
+def rows_of_files(folder):
+    return rows(row for file in glob.glob(folder + '/*.parquet') for row in pq.read_table(file).to_pylist())
+
+
+def rows_of_job(path):
+    """The table as a job on the node reads it."""
+    copy = 'copy-%d' % next(numbers)
+    troupe('mr', 'convert', path, '/' + copy)
+    troupe('gfs', 'get', '-r', '/' + copy, copy)
+    return rows_of_files(copy)
+
+
+def same(what, found, expected):
+    assert found == expected, (what, len(found), len(expected), sorted(set(found) ^ set(expected))[:4])
+    print(f'  {what}: the same {len(found)} rows')
+
+
+class Spark:
+    def __enter__(self):
+        opens = 'java.lang java.lang.invoke java.net java.nio java.util sun.nio.ch sun.util.calendar'
+        with open(os.environ['TOOLS'] + '/class-path') as path, open('spark.log', 'w') as log:
+            self.process = subprocess.Popen(
+                ['java', '-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dspark.ui.enabled=false',
+                 '-Dspark.driver.host=127.0.0.1', '-Dspark.local.dir=' + os.getcwd(),
+                 *(f'--add-opens=java.base/{name}=ALL-UNNAMED' for name in opens.split()),
+                 '-cp', path.read().strip(), HERE + '/Sql.java'],
+                stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True,
+                env={**os.environ, 'LC_ALL': 'C.UTF-8'})
+        return self
+
+    def __exit__(self, *failure):
+        self.process.kill()
+        self.process.wait()
+
+    def table(self, folder):
+        return f'delta.`{os.path.abspath(folder)}`'
+
+    def sql(self, *statements):
+        for statement in statements:
+            print(' '.join(statement.split()), file=self.process.stdin, flush=True)
+            assert 'done\n' in iter(self.process.stdout.readline, ''), (statement, open('spark.log').read()[-9000:])
+
+    def rows(self, source):
+        answer = os.path.abspath('answer-%d' % next(numbers))
+        self.sql(f"INSERT OVERWRITE DIRECTORY '{answer}' USING parquet SELECT * FROM {source}")
+        return rows_of_files(answer)
