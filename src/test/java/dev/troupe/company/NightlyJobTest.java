@@ -34,15 +34,16 @@ class NightlyJobTest {
 
     try (TestCluster node = new TestCluster(Files.createDirectory(folder.resolve("data")), 1)) {
       node.up("--with", "s3").expect(0);
+      String s3 = node.status().at("/nodes/0/ports/s3").asText();
       String java =
           QuickStart.java().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
       Path troupe = folder.resolve("troupe");
       Files.writeString(troupe, "#!/bin/sh\nexec " + java + " \"$@\" --data data >&2\n");
       assertThat(troupe.toFile().setExecutable(true)).isTrue();
-      // conda-forge builds DuckDB's extension for S3 itself, without the makers' signature.
+      // conda-forge's DuckDB does not load its extension for S3 by itself, nor is that signed.
       String script =
-          "duckdb() { '%s' -unsigned \"$@\"; }\n".formatted(DUCKDB)
-              + commands.substring(UP.length()).replace("17413", "" + (node.basePort() + 13));
+          "duckdb() { '%s' -unsigned -cmd 'LOAD httpfs' \"$@\"; }\n".formatted(DUCKDB)
+              + commands.substring(UP.length()).replace("17413", s3);
       ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script);
       String out = Cli.start(shell.directory(folder.toFile())).await().expect(0).out();
 
