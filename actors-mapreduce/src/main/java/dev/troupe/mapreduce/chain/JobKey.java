@@ -30,8 +30,11 @@ public record JobKey(String name, String digest) implements KryoMessage {
   /** The parameter with the digest of the work as the user has named it. */
   public static final String DIGEST = "job.key.digest";
 
-  /** The registry's answer to a job without inputs, which only asks for the work of its key. */
-  public static final String UNUSED = "no job has this key";
+  /**
+   * The registry's answer to a job without inputs, which only asks for the work of its key. A
+   * registry of 60466c04 says so too, and then refuses the job itself for the upgrade.
+   */
+  public static final String UNUSED = "the job has no input";
 
   private static final int LONGEST = 200;
   private static final List<String> PARTS =
