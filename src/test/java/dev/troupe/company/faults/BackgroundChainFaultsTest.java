@@ -24,7 +24,7 @@ class BackgroundChainFaultsTest {
       import java.nio.file.*;
       import java.util.*;
 
-      public class Gated implements Chain {
+      public class Gated implements Chain, Mapper<Long, String, String, Nothing> {
         static void note(Parameters given, String file, Object line) {
           try {
             Files.writeString(Path.of(given.get("notes", ""), file), line + "\\n",
@@ -34,11 +34,9 @@ class BackgroundChainFaultsTest {
           }
         }
 
-        public static class Copy implements Mapper<Long, String, String, Nothing> {
-          public void map(Long offset, String line, Context<String, Nothing> context) {
-            note(context.parameters(), "mapped", line);
-            context.emit(line + "+", Nothing.NOTHING);
-          }
+        public void map(Long offset, String line, Context<String, Nothing> context) {
+          note(context.parameters(), "mapped", line);
+          context.emit(line + "+", Nothing.NOTHING);
         }
 
         public Steps.Step run(Steps steps) throws InterruptedException {
@@ -47,7 +45,7 @@ class BackgroundChainFaultsTest {
           Steps.Step last = null;
           for (int i = 1; i <= 3; i++) {
             List<String> in = last == null ? steps.inputs() : List.of(last.folder());
-            last = steps.run(job -> job.mapper(Copy.class).mapOnly(), in, Map.of());
+            last = steps.run(job -> job.mapper(Gated.class).mapOnly(), in, Map.of());
             note(steps.parameters(), "after-" + i, "");
             while (!Files.exists(Path.of(steps.parameters().get("notes", ""), "open-" + i))) {
               Thread.sleep(50);

@@ -104,8 +104,19 @@ final class ChainRuns {
     }
   }
 
-  void started(Drive order) {
+  /** Some first drivers lose their node, since the usual faults seldom hit one. */
+  void started(Drive order, String node) {
+    if (!latestDrivers.containsKey(order.job()) && sim.random().nextInt(3) == 0) {
+      sim.schedule(Duration.ofMillis(sim.random().nextLong(1, 800)), () -> restart(node));
+    }
     latestDrivers.merge(order.job(), order.attempt(), Math::max);
+  }
+
+  private void restart(String node) {
+    if (sim.node(node).isUp()) {
+      sim.node(node).crash();
+      sim.node(node).restart();
+    }
   }
 
   /** Checks the answer to a request that a driver has just made. */
