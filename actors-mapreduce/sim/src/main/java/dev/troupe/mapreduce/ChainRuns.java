@@ -30,6 +30,7 @@ final class ChainRuns {
   private final List<String> nodes;
   private final List<RunOwner> owners = new ArrayList<>();
   private final Map<String, Integer> latestDrivers = new HashMap<>();
+  private final Map<String, Integer> frozen = new HashMap<>();
   private final Map<String, JobStatus> steps = new HashMap<>();
   private final Map<String, JobStatus> byOutput = new HashMap<>();
   private long replays;
@@ -104,19 +105,17 @@ final class ChainRuns {
     }
   }
 
-  /** Some first drivers lose their node, since the usual faults seldom hit one. */
-  void started(Drive order, String node) {
-    if (!latestDrivers.containsKey(order.job()) && sim.random().nextInt(3) == 0) {
-      sim.schedule(Duration.ofMillis(sim.random().nextLong(1, 800)), () -> restart(node));
+  /** Some first drivers fall silent, since the usual faults seldom last long enough for that. */
+  void started(Drive order) {
+    if (!latestDrivers.containsKey(order.job()) && sim.random().nextBoolean()) {
+      Duration life = Duration.ofMillis(sim.random().nextLong(1, 800));
+      sim.schedule(life, () -> frozen.put(order.job(), order.attempt()));
     }
     latestDrivers.merge(order.job(), order.attempt(), Math::max);
   }
 
-  private void restart(String node) {
-    if (sim.node(node).isUp()) {
-      sim.node(node).crash();
-      sim.node(node).restart();
-    }
+  boolean isFrozen(Drive order) {
+    return frozen.getOrDefault(order.job(), 0) == order.attempt();
   }
 
   /** Checks the answer to a request that a driver has just made. */

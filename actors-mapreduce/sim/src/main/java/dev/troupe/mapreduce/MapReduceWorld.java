@@ -251,8 +251,7 @@ final class MapReduceWorld implements AutoCloseable {
           }
           Runnable hostDrivers =
               () -> {
-                var parts =
-                    new ModelDriver.Node(world.nodeName(), client(context, clock), files, chains);
+                var parts = new ModelDriver.Node(client(context, clock), files, chains);
                 context.watch(context.spawn(ModelDriver.host(network, parts), "drivers"));
               };
           if (chains != null) {

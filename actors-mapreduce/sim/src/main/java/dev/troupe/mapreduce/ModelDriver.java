@@ -34,7 +34,7 @@ record ModelDriver(Drive order, Node node) {
   private static final Map<String, String> PARAMETERS = Map.of("job.attempts", "100");
 
   /** The parts of a worker's node that its drivers use. */
-  record Node(String name, MapReduceClient client, JobFiles files, ChainRuns judge) {}
+  record Node(MapReduceClient client, JobFiles files, ChainRuns judge) {}
 
   /** Adds a plus to each line. */
   public static final class Copy implements Mapper<Long, String, String, Nothing> {
@@ -74,11 +74,11 @@ record ModelDriver(Drive order, Node node) {
   }
 
   private CompletableFuture<JobStatus> start() {
-    node.judge().started(order, node.name());
+    node.judge().started(order);
     if (order.attempt() > 1) {
       // Faults alone seldom delay a request until its driver has a successor.
       Drive earlier = new Drive(order.job(), order.attempt() - 1, order.spec(), 0, false);
-      new ModelDriver(earlier, node).ask(DriverCall.of(Kind.DELETE, 1));
+      new ModelDriver(earlier, node).send(DriverCall.of(Kind.DELETE, 1));
     }
     return from(1, order.spec().inputs())
         .thenApply(DriverCall::end)
@@ -112,6 +112,10 @@ record ModelDriver(Drive order, Node node) {
   }
 
   private CompletionStage<JobStatus> ask(DriverCall call) {
+    return node.judge().isFrozen(order) ? new CompletableFuture<>() : send(call);
+  }
+
+  private CompletionStage<JobStatus> send(DriverCall call) {
     return node.judge().fenced(order, node.client().forDriver(order.job(), order.attempt(), call));
   }
 }
