@@ -13,7 +13,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param expected if given, {@code to} must be unchanged; and each folder that changes, or is above
  *     one that does, gets a later time, by which readers notice the merge
  * @param replaced paths at or below {@code to} that are deleted first, and can be undeleted
- * @param kept names in {@code to} that outlive its replacement
+ * @param kept paths within {@code to} that outlive the replacement of a folder above them
  * @param receipt a folder that is made in the same step. If it is there, nothing happens again.
  */
 @InternalApi

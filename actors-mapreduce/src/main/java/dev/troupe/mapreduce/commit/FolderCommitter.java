@@ -5,8 +5,10 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.files.Batches;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -65,18 +67,6 @@ final class FolderCommitter implements TableCommitter {
     SortedMap<String, String> now = table.digests();
     List<String> replaced = ReplaceRules.replaced(write, now.keySet(), parts.digests().keySet());
     ReplaceRules.checkUnchanged(write, replaced, TableFiles.digestsOf(state), now);
-    // A run that rewrites its table leaves the rows of earlier runs there, so their keys hold.
-    FolderMerge merge =
-        new FolderMerge(
-            parts.root(),
-            write.table(),
-            Optional.of(table.version()),
-            replaced.stream().map(folder -> write.table() + folder).toList(),
-            write.mode() == WriteMode.REPLACE_ALL
-                    && TableWrite.isAmong(write.table(), write.inputs())
-                ? List.of(KEYS)
-                : List.of(),
-            write.receipt());
     return new LayoutCheck(files, write, table)
         .ofParts(parts)
         .thenCompose(
@@ -84,7 +74,17 @@ final class FolderCommitter implements TableCommitter {
                 keyIn(parts.root(), write)
                     .map(files::makeFolder)
                     .orElse(completedStage(Done.getInstance())))
-        .thenCompose(ready -> files.merge(merge))
+        .thenCompose(ready -> records(files, write, replaced, now.keySet()))
+        .thenCompose(
+            kept ->
+                files.merge(
+                    new FolderMerge(
+                        parts.root(),
+                        write.table(),
+                        Optional.of(table.version()),
+                        replaced.stream().map(folder -> write.table() + folder).toList(),
+                        kept,
+                        write.receipt())))
         .thenApply(
             outcome -> {
               if (outcome == FolderMerge.Outcome.TAKEN) {
@@ -93,6 +93,28 @@ final class FolderCommitter implements TableCommitter {
               }
               return outcome == FolderMerge.Outcome.MERGED;
             });
+  }
+
+  /**
+   * The records of earlier runs that must outlive the replaced folders. A run that rewrites its
+   * table leaves their rows there, so their keys hold. Each folder may have been a run's output.
+   */
+  private static CompletionStage<List<String>> records(
+      JobFiles files, TableWrite write, List<String> replaced, Set<String> withFiles) {
+    if (!TableWrite.isAmong(write.table(), write.inputs())) {
+      return completedStage(List.of());
+    }
+    return Batches.flatMap(
+        ReplaceRules.foldersIn(replaced, withFiles),
+        folder ->
+            files
+                .names(write.table() + folder)
+                .thenApply(
+                    names ->
+                        names.stream()
+                            .filter(name -> name.equals(KEYS) || Unconfirmed.isRecord(name))
+                            .map(name -> (folder + "/" + name).substring(1))
+                            .toList()));
   }
 
   private static Optional<String> keyIn(String folder, TableWrite write) {

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +69,23 @@ final class ReplaceRules {
       }
     }
     return List.copyOf(replaced);
+  }
+
+  /** The replaced folders, and all between them and their files. */
+  static List<String> foldersIn(List<String> replaced, Set<String> withFiles) {
+    SortedSet<String> tops = new TreeSet<>(replaced);
+    SortedSet<String> all = new TreeSet<>(replaced);
+    for (String folder : withFiles) {
+      List<String> way = new ArrayList<>();
+      String at = folder;
+      for (; !at.isEmpty() && !tops.contains(at); at = at.substring(0, at.lastIndexOf('/'))) {
+        way.add(at);
+      }
+      if (tops.contains(at)) {
+        all.addAll(way);
+      }
+    }
+    return List.copyOf(all);
   }
 
   private static Map<String, String> valuesOf(String folder) {

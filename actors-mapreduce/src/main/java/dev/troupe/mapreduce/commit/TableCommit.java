@@ -65,11 +65,12 @@ public record TableCommit(JobFiles files, TableWrite write) {
 
   /** Refuses an output that is in the way. */
   public CompletionStage<Done> checkFree() {
+    CompletionStage<Done> placed = OutputPlace.check(files, write);
     if (write.mode() != WriteMode.FAIL) {
-      return completedStage(Done.getInstance());
+      return placed;
     }
-    return files
-        .exists(write.table())
+    return placed
+        .thenCompose(good -> files.exists(write.table()))
         .thenApply(
             there -> {
               if (there) {
@@ -89,7 +90,8 @@ public record TableCommit(JobFiles files, TableWrite write) {
   /** For a run that makes more than a {@link TableWrite#isNewFolder() new folder}. */
   public CompletionStage<Begun> begin() {
     return refusing(
-        Unconfirmed.isRecorded(files, write)
+        OutputPlace.check(files, write)
+            .thenCompose(good -> Unconfirmed.isRecorded(files, write))
             .thenCompose(
                 repeat ->
                     repeat

@@ -60,6 +60,10 @@ public final class Unconfirmed {
     return Optional.ofNullable(parameters.get(PARAMETER)).map(run -> table + PREFIX + run);
   }
 
+  static boolean isRecord(String name) {
+    return ("/" + name).startsWith(PREFIX);
+  }
+
   static CompletionStage<Boolean> isRecorded(JobFiles files, TableWrite write) {
     return record(write.table(), write.parameters())
         .map(files::exists)

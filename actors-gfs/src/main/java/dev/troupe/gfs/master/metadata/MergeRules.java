@@ -104,6 +104,7 @@ public final class MergeRules {
   private Decision decide(FolderMerge merge) {
     for (String name : merge.kept()) {
       if (entry(merge.to() + "/" + name) != null) {
+        makeFolder(NamespacePath.of(merge.from() + "/" + name).parent().toString());
         move(merge.to() + "/" + name, merge.from() + "/" + name);
       }
     }

@@ -269,6 +269,34 @@ class WriteModesTest {
   }
 
   @Test
+  void aRewriteKeepsTheRecordsOfRunsAtAnyDepth() {
+    String day = input(HEADER + "1,a,1\n");
+    String mark = Unconfirmed.PARAMETER + "=x";
+    run(COPY, day, "/deep", APPEND, BY_DAY, mark);
+    run(COPY, day, "/deep/day=1", APPEND, mark, "job.key=late");
+    for (String mode : List.of(DAYS, ALL)) {
+      convert("/deep", "/deep", mode);
+      assertThat(run(COPY, day, "/deep", APPEND, BY_DAY, mark).counters())
+          .containsKey(TableCommit.REPEATED);
+      assertThat(await(files.names("/deep/day=1")))
+          .contains(".troupe-keys", ".troupe-unconfirmed-x");
+    }
+    assertThat(rows("/deep")).containsExactly("1,a,1", "1,a,1");
+  }
+
+  @Test
+  void noOutputLooksLikeAPartOfATableWithALog() {
+    await(gfs.mkdirs("/lake/_delta_log"));
+    String day = input(HEADER + "1,a,1\n");
+    refusedAtOnce(() -> run(COPY, day, "/lake/day=1"), "a part of /lake, which is a table");
+    refusedAtOnce(() -> run(COPY, day, "/lake/more", APPEND), "a part of /lake,");
+    refusedAtOnce(() -> convert(day, "/lake/day=1", APPEND), "a part of /lake,");
+    refusedAtOnce(() -> convert(day, "/lake@v0"), "a part of /lake,");
+    run(COPY, day, "/lake/_export");
+    run(COPY, day, "/other@v0");
+  }
+
+  @Test
   void anUnconfirmedAppendIsNotRepeatedThoughItsInputIsGone() {
     String day = input(HEADER + "1,a,1\n");
     String mark = Unconfirmed.PARAMETER + "=x";
