@@ -109,7 +109,7 @@ record TableRun(String id, Kind kind, List<String> rows, String key, JobSpec spe
     return new TableRun(id, kind, rows, key, spec);
   }
 
-  /** The same work, submitted by one who does not know of this run. */
+  /** A retry by an owner who does not know of this run. */
   TableRun again(String otherId) {
     return new TableRun(otherId, kind, rows, key, spec);
   }

@@ -51,7 +51,7 @@ public record KeyedWork(Map<String, String> parameters) {
 
   /**
    * Blocks, and returns the work that runs or is done under this key. Asking first spares a retry
-   * its upload, and the inputs that finished work no longer needs. The registry decides again when
+   * its upload, and the inputs that finished work does not need. The registry decides again when
    * the job comes.
    */
   public Optional<JobStatus> join(JobSubmission.Registry registry) {

@@ -51,7 +51,7 @@ final class Transaction {
     tableId = begun[1];
   }
 
-  /** What a commit must know of the table as its run has found it. */
+  /** The state that a run keeps of the table from its beginning to its commit. */
   static String state(Snapshot table) {
     return table.version() + " " + idOf(table);
   }
