@@ -71,7 +71,8 @@ class BackgroundChainTest {
       boolean first = DRIVERS.incrementAndGet() == 1;
       String change = first ? "" : steps.parameters().get("change", "");
       // Two classes, as one lambda has in two JVMs.
-      Job copy = first ? job -> new Copy().define(job) : new Copy()::define;
+      @SuppressWarnings("DuplicateBranches")
+      Job copy = first ? job -> new Copy().define(job) : job -> new Copy().define(job);
       Steps.Step one = steps.run(copy, steps.inputs(), Map.of());
       Steps.Step two =
           steps.run(
