@@ -118,6 +118,11 @@
       <artifactId>netty-transport-classes-epoll</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- Opens the TUN devices of a network with a delay. -->
+    <dependency>
+      <groupId>com.github.jnr</groupId>
+      <artifactId>jnr-ffi</artifactId>
+    </dependency>
     <!-- It brings Netty, gRPC and protobuf of its own, under names of its own. -->
     <dependency>
       <groupId>org.apache.ratis</groupId>

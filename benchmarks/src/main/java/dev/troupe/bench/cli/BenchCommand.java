@@ -32,7 +32,8 @@ import picocli.CommandLine.Spec;
       SnapshotCommand.class,
       ServerCommand.class,
       GroupsServerCommand.class,
-      NodeCommand.class
+      NodeCommand.class,
+      RelayCommand.class
     })
 public final class BenchCommand implements Runnable {
 

@@ -53,6 +53,7 @@ final class GfsCommand implements Callable<Integer> {
 
   @Mixin private Reporting reporting;
   @Mixin private Profiling profiling;
+  @Mixin private RoundTripOption roundTrip;
 
   @Option(
       names = "--megabytes",
@@ -148,6 +149,7 @@ final class GfsCommand implements Callable<Integer> {
     if (s3 && !isGiven("--systems")) {
       systems = new LinkedHashSet<>(S3System.USUAL);
     }
+    systems = roundTrip.among(systems, TroupeGfs.NAME);
     check();
     GfsPlan plan =
         new GfsPlan(
@@ -163,13 +165,13 @@ final class GfsCommand implements Callable<Integer> {
     List<S3System> stores = new ArrayList<>();
     for (String system : systems) {
       if (s3) {
-        stores.add(S3System.named(system, Launcher.path(spec)));
+        stores.add(S3System.named(system, roundTrip.deployment()));
       } else {
         measured.add(prepare(system));
       }
     }
     Profiler profiler = profiling.profiler(NAME, reporting);
-    reporting.begin();
+    reporting.begin(roundTrip);
     Map<String, String> versions = new LinkedHashMap<>();
     for (Measured system : s3 ? stores : measured) {
       reporting.progress(system.name() + " " + system.version() + ": " + system.setup());
@@ -181,6 +183,7 @@ final class GfsCommand implements Callable<Integer> {
             : new GfsBench(plan, measured, profiler, reporting::progress).run();
     Map<String, Object> figures = plan.figures();
     figures.put("systems", versions);
+    roundTrip.addTo(figures);
     List<String> names = List.copyOf(systems);
     reporting.end(
         s3 ? NAME + "-s3" : NAME,
@@ -199,6 +202,13 @@ final class GfsCommand implements Callable<Integer> {
     if (s3 && (isGiven("--works") || isGiven("--records") || isGiven("--appending"))) {
       throw new ParameterException(
           spec.commandLine(), "--s3 takes no --works, --records or --appending");
+    }
+    if (roundTrip.isGiven()) {
+      works = new LinkedHashSet<>(works);
+      if (works.removeAll(List.of(FileWork.LOCAL_READ, FileWork.LOCAL_RANDOM))
+          && isGiven("--works")) {
+        throw new ParameterException(spec.commandLine(), "with --round-trip no read is local");
+      }
     }
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
     reporting.within("--records", records, 1, MOST_RECORDS);
@@ -219,8 +229,8 @@ final class GfsCommand implements Callable<Integer> {
 
   private FileSystems prepare(String system) throws IOException, InterruptedException {
     return switch (system) {
-      case TroupeGfs.NAME -> TroupeGfs.asDelivered(Launcher.path(spec));
-      case TroupeGfs.PINNED -> TroupeGfs.pinned(Launcher.path(spec));
+      case TroupeGfs.NAME -> TroupeGfs.asDelivered(roundTrip.deployment());
+      case TroupeGfs.PINNED -> TroupeGfs.pinned(roundTrip.deployment());
       case Hdfs.NAME -> Hdfs.prepare(reporting.programs(NAME), reporting::progress);
       default -> new PlainDisk();
     };

@@ -48,6 +48,7 @@ final class MapReduceCommand implements Callable<Integer> {
 
   @Mixin private Reporting reporting;
   @Mixin private Profiling profiling;
+  @Mixin private RoundTripOption roundTrip;
 
   @Option(
       names = "--megabytes",
@@ -114,6 +115,7 @@ final class MapReduceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    systems = roundTrip.among(systems, TroupeJobs.NAME);
     check();
     if (generated != null) {
       TpchTables.write(generated, lineItems);
@@ -130,7 +132,7 @@ final class MapReduceCommand implements Callable<Integer> {
             reporting.data(NAME));
     List<JobSystem> measured = prepare(plan);
     Profiler profiler = profiling.profiler(NAME, reporting);
-    reporting.begin();
+    reporting.begin(roundTrip);
     Map<String, String> versions = new LinkedHashMap<>();
     for (JobSystem system : measured) {
       reporting.progress(system.name() + " " + system.version() + ": " + system.setup());
@@ -139,6 +141,7 @@ final class MapReduceCommand implements Callable<Integer> {
     JobTimes times = new MapReduceBench(plan, measured, profiler, reporting::progress).run();
     Map<String, Object> figures = plan.figures();
     figures.put("systems", versions);
+    roundTrip.addTo(figures);
     reporting.end(
         NAME, times.table() + profiler.report(), figures, times.summary(), times.samples());
     return 0;
@@ -167,7 +170,7 @@ final class MapReduceCommand implements Callable<Integer> {
     List<JobSystem> measured = new ArrayList<>();
     if (systems.contains(TroupeJobs.NAME) || systems.contains(TroupeJobs.HAND_WRITTEN)) {
       for (int count : nodes) {
-        TroupeJobs troupe = TroupeJobs.asDelivered(Launcher.path(spec), count, programs);
+        TroupeJobs troupe = TroupeJobs.asDelivered(roundTrip.deployment(), count, programs);
         if (systems.contains(TroupeJobs.NAME)) {
           measured.add(troupe);
         }

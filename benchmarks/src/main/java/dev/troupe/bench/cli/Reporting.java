@@ -58,9 +58,18 @@ final class Reporting {
 
   /** The same with another transport. */
   void begin(Transport transport) throws IOException {
+    begin(transport, "without TLS");
+  }
+
+  /** Likewise for a benchmark that may run on a cluster of {@code init}. */
+  void begin(RoundTripOption roundTrip) throws IOException {
+    begin(Transport.DEFAULT, roundTrip.isGiven() ? "with TLS" : "without TLS");
+  }
+
+  private void begin(Transport transport, String tls) throws IOException {
     machine = Machine.here(DiskProbe.medianSync(folder));
     progress(machine.describe());
-    progress("transport between Troupe's nodes: " + transport.label() + ", without TLS");
+    progress("transport between Troupe's nodes: " + transport.label() + ", " + tls);
   }
 
   /** A line on standard error. */

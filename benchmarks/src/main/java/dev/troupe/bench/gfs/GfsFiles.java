@@ -3,8 +3,8 @@ package dev.troupe.bench.gfs;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.bench.launch.Nodes;
 import dev.troupe.bench.launch.TroupeClient;
-import dev.troupe.bench.launch.TroupeNodes;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
@@ -30,7 +30,7 @@ final class GfsFiles implements MeasuredFiles {
   /** As much as {@code ./troupe gfs put} takes from a disk at once. */
   private static final int PIECE = 256 << 10;
 
-  private final TroupeNodes nodes;
+  private final Nodes nodes;
   private final TroupeClient client;
   private final List<GfsConnection> clients = new ArrayList<>();
 
@@ -40,7 +40,7 @@ final class GfsFiles implements MeasuredFiles {
   private final Gfs gfs;
   private final ActorSystem<?> system;
 
-  private GfsFiles(TroupeNodes nodes, TroupeClient client) {
+  private GfsFiles(Nodes nodes, TroupeClient client) {
     this.nodes = nodes;
     this.client = client;
     this.gfs = client.connection().files().gfs();
@@ -48,7 +48,7 @@ final class GfsFiles implements MeasuredFiles {
     clients.add(client.connection().files());
   }
 
-  static GfsFiles start(TroupeNodes nodes, int clients) throws IOException, InterruptedException {
+  static GfsFiles start(Nodes nodes, int clients) throws IOException, InterruptedException {
     GfsFiles files = new GfsFiles(nodes, TroupeClient.start(nodes));
     try {
       while (files.clients.size() < clients) {

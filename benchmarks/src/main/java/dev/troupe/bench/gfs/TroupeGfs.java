@@ -1,10 +1,11 @@
 package dev.troupe.bench.gfs;
 
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.network.Deployment;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Ours: three nodes on this machine as {@code ./troupe up} starts them. */
+/** Ours: three nodes with the settings that they are delivered with. */
 public final class TroupeGfs implements FileSystems {
 
   /** As on the command line. */
@@ -13,24 +14,24 @@ public final class TroupeGfs implements FileSystems {
   /** The same nodes with the master's log on one of them, as HDFS has it on its one name node. */
   public static final String PINNED = "troupe-pinned";
 
-  private final Path launcher;
+  private final Deployment where;
   private final String version;
   private final boolean pinned;
 
-  private TroupeGfs(Path launcher, String version, boolean pinned) {
+  private TroupeGfs(Deployment where, String version, boolean pinned) {
     this.pinned = pinned;
-    this.launcher = launcher;
+    this.where = where;
     this.version = version;
   }
 
   /** As it is delivered; built before this returns, if it was not. */
-  public static TroupeGfs asDelivered(Path launcher) throws IOException, InterruptedException {
-    return new TroupeGfs(launcher, TroupeNodes.version(launcher), false);
+  public static TroupeGfs asDelivered(Deployment where) throws IOException, InterruptedException {
+    return new TroupeGfs(where, TroupeNodes.version(where.launcher()), false);
   }
 
   /** The same with a pinned master. */
-  public static TroupeGfs pinned(Path launcher) throws IOException, InterruptedException {
-    return new TroupeGfs(launcher, TroupeNodes.version(launcher), true);
+  public static TroupeGfs pinned(Deployment where) throws IOException, InterruptedException {
+    return new TroupeGfs(where, TroupeNodes.version(where.launcher()), true);
   }
 
   @Override
@@ -45,7 +46,9 @@ public final class TroupeGfs implements FileSystems {
 
   @Override
   public String setup() {
-    return "three nodes by ./troupe up, with troupe.gfs.sync = ack, so three replicas sync each write, and "
+    return "three nodes by "
+        + where.label()
+        + ", with troupe.gfs.sync = ack, so three replicas sync each write, and "
         + (pinned ? "the pinned master its log" : "two of three nodes the master's log");
   }
 
@@ -57,6 +60,6 @@ public final class TroupeGfs implements FileSystems {
   @Override
   public MeasuredFiles start(Path folder, int clients) throws IOException, InterruptedException {
     String settings = pinned ? "troupe.gfs.master-node = n1" : "";
-    return GfsFiles.start(new TroupeNodes(launcher, folder, settings), clients);
+    return GfsFiles.start(where.nodes(folder, settings), clients);
   }
 }

@@ -52,7 +52,7 @@ public final class Program {
   }
 
   /** The same, where one more exit status counts as a good end. */
-  static Said run(List<String> command, Duration limit, int alsoGood)
+  public static Said run(List<String> command, Duration limit, int alsoGood)
       throws IOException, InterruptedException {
     Path out = Files.createTempFile("troupe-bench", ".out");
     Path err = Files.createTempFile("troupe-bench", ".err");

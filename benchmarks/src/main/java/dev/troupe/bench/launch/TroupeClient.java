@@ -1,7 +1,6 @@
 package dev.troupe.bench.launch;
 
 import dev.troupe.app.mapreduce.MapReduceConnection;
-import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.KnownCluster;
 import java.io.IOException;
 
@@ -18,15 +17,12 @@ public final class TroupeClient implements AutoCloseable {
     this.connection = MapReduceConnection.open(cluster);
   }
 
-  /** Starts nodes, which end with the client, and at the latest with this JVM. */
-  public static TroupeClient start(TroupeNodes nodes) throws IOException, InterruptedException {
+  /** Starts three nodes, which end with the client, and at the latest with this JVM. */
+  public static TroupeClient start(Nodes nodes) throws IOException, InterruptedException {
     AtExit end = AtExit.of(nodes::close);
     try {
-      nodes.start();
-      ClusterFile cluster =
-          ClusterFile.read(nodes.folder())
-              .orElseThrow(() -> new IOException("no cluster in " + nodes.folder()));
-      return new TroupeClient(end, KnownCluster.of(cluster));
+      nodes.start(3);
+      return new TroupeClient(end, nodes.cluster());
     } catch (IOException | InterruptedException | RuntimeException e) {
       end.close();
       throw e;

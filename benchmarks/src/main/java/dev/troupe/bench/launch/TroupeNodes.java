@@ -2,6 +2,8 @@ package dev.troupe.bench.launch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.app.ops.ClusterFile;
+import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.bench.drive.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,12 +15,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Node JVMs, three by default, which our own command line starts, finds and ends. */
-public final class TroupeNodes {
+public final class TroupeNodes implements Nodes {
 
   /** The first one listens 10 ports after the base, the others 10 ports after each other. */
   private static final int PORTS_OF_NODE = 10;
 
-  private static final int DEGRADED = 3;
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** It may have to be built before it says anything. */
@@ -47,9 +48,15 @@ public final class TroupeNodes {
     return said.out().strip().replaceFirst("^troupe ", "");
   }
 
-  /** Where they write, each in a folder of its own. */
+  @Override
   public Path folder() {
     return folder;
+  }
+
+  @Override
+  public KnownCluster cluster() throws IOException {
+    return KnownCluster.of(
+        ClusterFile.read(folder).orElseThrow(() -> new IOException("no cluster in " + folder)));
   }
 
   /** Starts three on an empty folder; returns when they serve. */
@@ -57,7 +64,7 @@ public final class TroupeNodes {
     start(3);
   }
 
-  /** The same with another number of nodes, and further options of {@code up}. */
+  @Override
   public void start(int nodes, String... options) throws IOException, InterruptedException {
     Folders.empty(folder);
     // redis-benchmark ends at the first error, and a stall belongs among the latencies.
@@ -102,7 +109,7 @@ public final class TroupeNodes {
     return JSON.readTree(troupe("status", "--json"));
   }
 
-  /** The same, also while a service is not ready, as when a lease has lapsed on a busy machine. */
+  @Override
   public JsonNode anyStatus() throws IOException, InterruptedException {
     List<String> words = List.of(launcher.toString(), "status", "--json", "--data", "" + folder);
     return JSON.readTree(Program.run(words, LIMIT, DEGRADED).out());
@@ -113,7 +120,7 @@ public final class TroupeNodes {
     return troupe(LIMIT, command, options);
   }
 
-  /** Runs a command of the command line on these nodes, and returns its standard output. */
+  @Override
   public String troupe(Duration limit, String command, String... options)
       throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(launcher.toString(), command));
@@ -140,12 +147,12 @@ public final class TroupeNodes {
     return pids;
   }
 
-  /** All of them, once they are started. */
+  @Override
   public List<ProcessHandle> processes() {
     return processes;
   }
 
-  /** Ends them, also in the middle of their start; a second time does no harm. */
+  @Override
   public void close() {
     if (!started) {
       return;

@@ -1,7 +1,7 @@
 package dev.troupe.bench.mapreduce;
 
 import dev.troupe.bench.launch.AtExit;
-import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.launch.Nodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -19,15 +19,14 @@ final class ClusterRunner implements JobRunner {
   /** A work's small and whole input stay in GFS, since the next work may read them too. */
   private static final int KEPT_INPUTS = 2;
 
-  private final TroupeNodes nodes;
+  private final Nodes nodes;
   private final AtExit end;
   private final Path jar;
   private final Function<JobKind, String> programs;
   private final Deque<Path> uploaded = new ArrayDeque<>();
   private Path input;
 
-  private ClusterRunner(
-      TroupeNodes nodes, AtExit end, Path jar, Function<JobKind, String> programs) {
+  private ClusterRunner(Nodes nodes, AtExit end, Path jar, Function<JobKind, String> programs) {
     this.nodes = nodes;
     this.end = end;
     this.jar = jar;
@@ -35,8 +34,7 @@ final class ClusterRunner implements JobRunner {
   }
 
   /** Starts so many nodes. The jar has the classes that {@code programs} names. */
-  static ClusterRunner start(
-      TroupeNodes nodes, int count, Path jar, Function<JobKind, String> programs)
+  static ClusterRunner start(Nodes nodes, int count, Path jar, Function<JobKind, String> programs)
       throws IOException, InterruptedException {
     AtExit end = AtExit.of(nodes::close);
     try {

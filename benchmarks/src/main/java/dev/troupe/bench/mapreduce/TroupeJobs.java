@@ -1,10 +1,11 @@
 package dev.troupe.bench.mapreduce;
 
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.network.Deployment;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Ours: nodes on this machine as {@code ./troupe up} starts them. */
+/** Ours: nodes with the settings that they are delivered with. */
 public final class TroupeJobs implements JobSystem {
 
   /** With the default of three nodes. Other numbers are added to it, as in {@code troupe-1}. */
@@ -13,14 +14,14 @@ public final class TroupeJobs implements JobSystem {
   /** The sum and the join as hand-written jobs, which count as a peer of the pipelines. */
   public static final String HAND_WRITTEN = "troupe-jobs";
 
-  private final Path launcher;
+  private final Deployment where;
   private final int nodes;
   private final Path jar;
   private final String version;
   private final boolean handWritten;
 
-  private TroupeJobs(Path launcher, int nodes, Path jar, String version, boolean handWritten) {
-    this.launcher = launcher;
+  private TroupeJobs(Deployment where, int nodes, Path jar, String version, boolean handWritten) {
+    this.where = where;
     this.nodes = nodes;
     this.jar = jar;
     this.version = version;
@@ -32,15 +33,15 @@ public final class TroupeJobs implements JobSystem {
    *
    * @param programs gets the jar of the user's programs
    */
-  public static TroupeJobs asDelivered(Path launcher, int nodes, Path programs)
+  public static TroupeJobs asDelivered(Deployment where, int nodes, Path programs)
       throws IOException, InterruptedException {
     Path jar = JobSources.jar(programs.resolve(NAME));
-    return new TroupeJobs(launcher, nodes, jar, TroupeNodes.version(launcher), false);
+    return new TroupeJobs(where, nodes, jar, TroupeNodes.version(where.launcher()), false);
   }
 
   /** Has the same nodes run the hand-written jobs in place of the pipelines. */
   public TroupeJobs handWritten() {
-    return new TroupeJobs(launcher, nodes, jar, version, true);
+    return new TroupeJobs(where, nodes, jar, version, true);
   }
 
   @Override
@@ -55,7 +56,10 @@ public final class TroupeJobs implements JobSystem {
 
   @Override
   public String setup() {
-    return "./troupe up --nodes " + nodes + ", settings as they are delivered, the input in GFS";
+    return nodes
+        + " nodes by "
+        + where.label()
+        + ", settings as they are delivered, the input in GFS";
   }
 
   @Override
@@ -71,7 +75,7 @@ public final class TroupeJobs implements JobSystem {
   @Override
   public JobRunner start(Path folder) throws IOException, InterruptedException {
     return ClusterRunner.start(
-        new TroupeNodes(launcher, folder, ""),
+        where.nodes(folder, ""),
         nodes,
         jar,
         handWritten ? JobSources::handWritten : JobSources::program);

@@ -33,7 +33,7 @@ public record S3Bench(GfsPlan plan, Profiler profiler, Consumer<String> progress
 
   private void turn(int run, S3System system, Servers servers, Stints stints)
       throws IOException, InterruptedException {
-    S3Client client = new S3Client(system.start(servers));
+    S3Client client = system.start(servers);
     servers.await(client::createBucket);
     servers.await(() -> client.put("first", new Content(1)));
     StopWatch watch = new StopWatch(servers.processes);

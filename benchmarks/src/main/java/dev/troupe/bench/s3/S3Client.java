@@ -19,16 +19,19 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
- * A thin client for one bucket on loopback, since an SDK would take the processors from the
- * servers. Like rclone, it signs the headers but not the body.
+ * A thin client for one bucket, since an SDK would take the processors from the servers. Like
+ * rclone, it signs the headers but not the body.
  */
-record S3Client(int port) {
+record S3Client(String server, String keyId, String secret, Optional<SSLSocketFactory> tls) {
   static final String HOST = "127.0.0.1";
   static final String KEY = "bench";
   static final String SECRET = UUID.randomUUID().toString();
@@ -42,6 +45,10 @@ record S3Client(int port) {
 
   static {
     System.setProperty("http.maxConnections", "64"); // The JDK keeps only five open.
+  }
+
+  static S3Client onLoopback(int port) {
+    return new S3Client(HOST + ":" + port, KEY, SECRET, Optional.empty());
   }
 
   void createBucket() throws IOException {
@@ -119,9 +126,10 @@ record S3Client(int port) {
   private HttpURLConnection connect(String method, String target) throws IOException {
     HttpURLConnection http =
         (HttpURLConnection)
-            URI.create("http://" + HOST + ":" + port + target)
+            URI.create((tls.isPresent() ? "https://" : "http://") + server + target)
                 .toURL()
                 .openConnection(Proxy.NO_PROXY);
+    tls.ifPresent(sockets -> ((HttpsURLConnection) http).setSSLSocketFactory(sockets));
     http.setRequestMethod(method);
     http.setInstanceFollowRedirects(false);
     http.setReadTimeout(LIMIT_MILLIS);
@@ -134,15 +142,7 @@ record S3Client(int port) {
     HttpURLConnection http = connect(method, query.isEmpty() ? path : path + "?" + query);
     String time = TIME.format(Instant.now());
     String headers =
-        "host:"
-            + HOST
-            + ":"
-            + port
-            + "\nx-amz-content-sha256:"
-            + UNSIGNED
-            + "\nx-amz-date:"
-            + time
-            + "\n";
+        "host:" + server + "\nx-amz-content-sha256:" + UNSIGNED + "\nx-amz-date:" + time + "\n";
     http.setRequestProperty("x-amz-content-sha256", UNSIGNED);
     http.setRequestProperty("x-amz-date", time);
     try {
@@ -155,19 +155,19 @@ record S3Client(int port) {
     return http;
   }
 
-  private static String sign(String time, String request) throws GeneralSecurityException {
+  private String sign(String time, String request) throws GeneralSecurityException {
     String scope = time.substring(0, time.indexOf('T')) + "/us-east-1/s3/aws4_request";
     byte[] hash = MessageDigest.getInstance("SHA-256").digest(request.getBytes(UTF_8));
     List<String> steps = new ArrayList<>(List.of(scope.split("/", -1)));
     steps.add(String.join("\n", "AWS4-HMAC-SHA256", time, scope, HexFormat.of().formatHex(hash)));
     Mac mac = Mac.getInstance("HmacSHA256");
-    byte[] key = ("AWS4" + SECRET).getBytes(UTF_8);
+    byte[] key = ("AWS4" + secret).getBytes(UTF_8);
     for (String step : steps) {
       mac.init(new SecretKeySpec(key, mac.getAlgorithm()));
       key = mac.doFinal(step.getBytes(UTF_8));
     }
     return "AWS4-HMAC-SHA256 Credential="
-        + KEY
+        + keyId
         + "/"
         + scope
         + ", SignedHeaders="

@@ -1,9 +1,9 @@
 package dev.troupe.bench.s3;
 
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.network.Deployment;
 import dev.troupe.bench.result.Measured;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
 /** An object store on three servers of this machine. */
@@ -15,15 +15,15 @@ public interface S3System extends Measured {
   List<String> USUAL = List.of(TroupeS3.NAME, SeaweedFs.NAME);
 
   /** One of {@link #NAMES}. The peer must be on the PATH. */
-  static S3System named(String name, Path launcher) throws IOException, InterruptedException {
+  static S3System named(String name, Deployment where) throws IOException, InterruptedException {
     return switch (name) {
       case SeaweedFs.NAME -> new SeaweedFs(Servers.version("weed", "version", "seaweedfs"));
-      default -> new TroupeS3(name, launcher, TroupeNodes.version(launcher));
+      default -> new TroupeS3(name, where, TroupeNodes.version(where.launcher()));
     };
   }
 
-  /** Starts its processes, and returns the port of S3, which need not answer yet. */
-  int start(Servers servers) throws IOException, InterruptedException;
+  /** Starts its processes, and returns a client of the first, which need not answer yet. */
+  S3Client start(Servers servers) throws IOException, InterruptedException;
 
   @Override
   default boolean linearizableReads() {

@@ -24,7 +24,7 @@ record SeaweedFs(String version) implements S3System {
   }
 
   @Override
-  public int start(Servers servers) throws IOException, InterruptedException {
+  public S3Client start(Servers servers) throws IOException, InterruptedException {
     int master = PortRow.free(2 * (3 + Servers.COUNT));
     int filer = master + 2;
     int s3 = master + 4;
@@ -49,7 +49,7 @@ record SeaweedFs(String version) implements S3System {
               + (master + 1)
               + ports("", s3 + 2 * i));
     }
-    return s3;
+    return S3Client.onLoopback(s3);
   }
 
   private static String ports(String part, int first) {

@@ -1,0 +1,37 @@
+package dev.troupe.bench.launch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.ops.KnownCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The nodes of a measured cluster, on loopback or on machines of their own. */
+public interface Nodes {
+
+  /** The exit status of {@code status} while a service is not ready. */
+  int DEGRADED = 3;
+
+  /** Starts so many on an empty folder, with options such as --with; returns when they serve. */
+  void start(int nodes, String... options) throws IOException, InterruptedException;
+
+  /** Where they write, each in a folder of its own. */
+  Path folder();
+
+  /** Where a client in this JVM finds them. */
+  KnownCluster cluster() throws IOException;
+
+  /** Runs a command of the command line on these nodes, and returns its standard output. */
+  String troupe(Duration limit, String command, String... options)
+      throws IOException, InterruptedException;
+
+  /** What {@code status --json} tells, also when a lease has lapsed on a busy machine. */
+  JsonNode anyStatus() throws IOException, InterruptedException;
+
+  /** All of them, once they are started. */
+  List<ProcessHandle> processes();
+
+  /** Ends them, also in the middle of their start; a second time does no harm. */
+  void close();
+}

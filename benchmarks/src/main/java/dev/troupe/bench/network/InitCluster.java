@@ -1,0 +1,155 @@
+package dev.troupe.bench.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.app.ops.AdminFile;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.launch.Nodes;
+import dev.troupe.bench.launch.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+
+/** The nodes of {@code troupe init}, each on a machine; this process is the administrator's. */
+public final class InitCluster implements Nodes {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
+  /** The nodes share processors as those of {@code up} do, but not their files. */
+  private static final String AS_APART =
+      """
+      troupe.mapreduce.slots = %s
+      troupe.mapreduce.shuffle.local-reads = off
+      """;
+
+  private final Path launcher;
+  private final Path folder;
+  private final String settings;
+  private final Duration roundTrip;
+  private final List<Process> running = new CopyOnWriteArrayList<>();
+  private volatile Machines machines;
+
+  /** The settings are added to each node's file. */
+  public InitCluster(Path launcher, Path folder, String settings, Duration roundTrip) {
+    this.launcher = launcher;
+    this.folder = folder;
+    this.settings = settings;
+    this.roundTrip = roundTrip;
+  }
+
+  @Override
+  public void start(int nodes, String... options) throws IOException, InterruptedException {
+    Folders.empty(folder);
+    List<String> init = new ArrayList<>(List.of(launcher.toString(), "init", "--out=" + top()));
+    init.addAll(List.of(options));
+    IntStream.rangeClosed(1, nodes).mapToObj(Machines::address).forEach(init::add);
+    Program.run(init, LIMIT);
+    machines = Machines.start(nodes, roundTrip);
+    for (int number = 1; number <= nodes; number++) {
+      startNode(number, nodes);
+    }
+    awaitReady();
+  }
+
+  private void startNode(int number, int nodes) throws IOException {
+    Path file = top().resolve("n" + number).resolve("node.conf");
+    int slots = Math.max(1, Runtime.getRuntime().availableProcessors() / nodes);
+    Files.writeString(file, AS_APART.formatted(slots) + settings, StandardOpenOption.APPEND);
+    ProcessBuilder node =
+        new ProcessBuilder(Machines.on(number, launcher.toString(), "node", "--config=" + file))
+            .redirectErrorStream(true)
+            .redirectOutput(output(number).toFile());
+    node.environment().put("TROUPE_NODES_ON_MACHINE", Integer.toString(nodes));
+    running.add(node.start());
+  }
+
+  private Path output(int number) {
+    return folder.resolve("n" + number + ".txt");
+  }
+
+  private void awaitReady() throws IOException, InterruptedException {
+    long until = System.nanoTime() + LIMIT.toNanos();
+    while (true) {
+      try {
+        for (int number = 1; number <= running.size(); number++) {
+          String said = Files.readString(output(number));
+          if (!said.contains(" serves")) { // `status` would take processors from the start
+            throw new IOException("n" + number + " does not serve: " + said);
+          }
+        }
+        troupe(LIMIT, "status");
+        return;
+      } catch (IOException notYet) {
+        if (System.nanoTime() - until > 0 || !running.stream().allMatch(Process::isAlive)) {
+          throw notYet;
+        }
+        Thread.sleep(PAUSE.toMillis());
+      }
+    }
+  }
+
+  private Path top() {
+    return folder.resolve("cluster");
+  }
+
+  /** The administrator's folder. */
+  public Path admin() {
+    return top().resolve("admin");
+  }
+
+  @Override
+  public Path folder() {
+    return folder;
+  }
+
+  @Override
+  public KnownCluster cluster() throws IOException {
+    return AdminFile.cluster(AdminFile.in(admin()))
+        .orElseThrow(() -> new IOException(admin() + " is not an administrator's folder"));
+  }
+
+  @Override
+  public String troupe(Duration limit, String command, String... options)
+      throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>(List.of(launcher.toString(), command));
+    words.add("--config=" + admin());
+    words.addAll(List.of(options));
+    return Program.run(words, limit).out();
+  }
+
+  @Override
+  public JsonNode anyStatus() throws IOException, InterruptedException {
+    List<String> words = List.of(launcher.toString(), "status", "--json", "--config=" + admin());
+    return new ObjectMapper().readTree(Program.run(words, LIMIT, DEGRADED).out());
+  }
+
+  @Override
+  public List<ProcessHandle> processes() {
+    return running.stream().map(Process::toHandle).toList();
+  }
+
+  @Override
+  public synchronized void close() {
+    try {
+      for (Process node : running) {
+        List<ProcessHandle> tasks = node.descendants().toList();
+        node.destroyForcibly().waitFor();
+        tasks.forEach(ProcessHandle::destroyForcibly);
+      }
+      if (machines != null) {
+        machines.close();
+      }
+    } catch (IOException e) {
+      System.err.println("the machines stay until the benchmark ends: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
