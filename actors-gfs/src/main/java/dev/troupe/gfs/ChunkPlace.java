@@ -1,9 +1,11 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Where one chunk of a file is.
@@ -16,11 +18,33 @@ import java.util.List;
  * @param lost whether the master has given up waiting for a good replica
  * @param lastOn the nodes that last had it, where there are no good replicas and the master knows
  *     them
+ * @param packed the part of the chunk that a small file has; null if it has the whole
  */
 @Growing
 public record ChunkPlace(
-    int index, long handle, long version, List<Address> replicas, boolean lost, List<String> lastOn)
+    int index,
+    long handle,
+    long version,
+    List<Address> replicas,
+    boolean lost,
+    List<String> lastOn,
+    @InternalApi PackRange packed)
     implements KryoMessage {
+
+  /** Only GFS itself knows packs. */
+  @InternalApi
+  public ChunkPlace {}
+
+  /** Of a file with chunks of its own. */
+  public ChunkPlace(
+      int index,
+      long handle,
+      long version,
+      List<Address> replicas,
+      boolean lost,
+      List<String> lastOn) {
+    this(index, handle, version, replicas, lost, lastOn, null);
+  }
 
   /** Of a chunk that is not lost. */
   public ChunkPlace(int index, long handle, long version, List<Address> replicas) {

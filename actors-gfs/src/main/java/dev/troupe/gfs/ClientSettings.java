@@ -2,12 +2,15 @@ package dev.troupe.gfs;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 
 /**
  * {@code troupe.gfs.client}, read once and checked; {@code reference.conf} says what each key
  * means.
+ *
+ * @param packedBytes {@code troupe.gfs.packs.max-file-size}
  */
 public record ClientSettings(
     Duration timeLimit,
@@ -20,7 +23,36 @@ public record ClientSettings(
     Duration renewDraft,
     long appendQueueBytes,
     Duration appendIdle,
-    boolean localReads) {
+    boolean localReads,
+    int packedBytes) {
+
+  /** Of a client that gives each file chunks of its own. */
+  public ClientSettings(
+      Duration timeLimit,
+      Duration masterWait,
+      Duration serverWait,
+      Duration pause,
+      int readAhead,
+      int writeWindow,
+      int cachedPlaces,
+      Duration renewDraft,
+      long appendQueueBytes,
+      Duration appendIdle,
+      boolean localReads) {
+    this(
+        timeLimit,
+        masterWait,
+        serverWait,
+        pause,
+        readAhead,
+        writeWindow,
+        cachedPlaces,
+        renewDraft,
+        appendQueueBytes,
+        appendIdle,
+        localReads,
+        0);
+  }
 
   /** With local reads. */
   public ClientSettings(
@@ -66,6 +98,7 @@ public record ClientSettings(
         config.timer("client.renew-draft"),
         config.bytes("client.append-queue-bytes", GfsLimits.PIECE, Long.MAX_VALUE),
         config.timer("client.append-idle"),
-        application.getBoolean("troupe.gfs.client.local-reads"));
+        application.getBoolean("troupe.gfs.client.local-reads"),
+        (int) config.bytes("packs.max-file-size", 0, PackRange.MOST));
   }
 }

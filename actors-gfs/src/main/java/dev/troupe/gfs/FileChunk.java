@@ -10,8 +10,16 @@ import java.util.List;
  * @param length in bytes
  * @param nodes names of the nodes that hold it, sorted
  * @param handle in hexadecimal: the name of its files on those nodes
+ * @param start of its first byte in those files: 0, unless small files share the chunk
  */
-public record FileChunk(int index, long offset, long length, List<String> nodes, String handle) {
+public record FileChunk(
+    int index, long offset, long length, List<String> nodes, String handle, long start) {
+
+  /** Of a part that has its chunk alone. */
+  public FileChunk(int index, long offset, long length, List<String> nodes, String handle) {
+    this(index, offset, length, nodes, handle, 0);
+  }
+
   /** Of a file that is not in GFS. */
   public FileChunk(int index, long offset, long length, List<String> nodes) {
     this(index, offset, length, nodes, "");

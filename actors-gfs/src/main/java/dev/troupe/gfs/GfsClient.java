@@ -61,7 +61,10 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
    */
   public record BeginWrite(long session, String path, WriteOptions options) implements Command {}
 
-  /** The next bytes, at most {@link GfsLimits#PIECE}; answered when all replicas have them. */
+  /**
+   * The next bytes, at most {@link GfsLimits#PIECE}; answered when all replicas have them, or at
+   * once while the file may still go into a pack.
+   */
   public record WritePiece(long session, byte[] bytes, ActorRef<StatusReply<Done>> replyTo)
       implements Command {}
 

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
@@ -193,4 +194,32 @@ public sealed interface GfsEvent extends KryoMessage {
   @InternalApi
   record AttributesSet(String path, FileAttributes attributes, long modifiedMillis)
       implements GfsEvent {}
+
+  /** Small files share the chunk of a pack. 60466c04 cannot read these events. */
+  @InternalApi
+  sealed interface PackEvent extends GfsEvent {}
+
+  /** A pack was begun. Its id is counted with those of files. */
+  @InternalApi
+  record PackOpened(long packId, long size, int replication) implements PackEvent {}
+
+  /** The pack takes no further bytes. */
+  @InternalApi
+  record PackClosed(long packId) implements PackEvent {}
+
+  /** A closed pack without files is garbage from now on. */
+  @InternalApi
+  record PackDropped(long packId) implements PackEvent {}
+
+  /** A draft is there whose bytes lie in a pack. {@link Published} follows at once. */
+  @InternalApi
+  record DraftPacked(long fileId, long chunkSize, PackRange range) implements PackEvent {}
+
+  /** Packed files lie at these offsets of another pack. */
+  @InternalApi
+  record FilesMoved(long packId, List<Long> fileIds, List<Integer> offsets) implements PackEvent {}
+
+  /** A packed file has the chunk of a draft instead of its range, and the draft is gone. */
+  @InternalApi
+  record Unpacked(long fileId, long draftId) implements PackEvent {}
 }

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.GivenAnswers;
@@ -184,5 +185,22 @@ public final class GfsKryo implements KryoModule {
     table.add(70_150, GfsMessage.BytesToVerify.class, new BytesToVerifySerializer());
     table.add(70_151, GfsMessage.ReplicaFile.class);
     table.add(70_152, GfsMessage.ReplicaRoom.class);
+    registerPacks(table);
+  }
+
+  private static void registerPacks(KryoTable table) {
+    table.add(70_162, PackRange.class);
+    table.add(70_163, GfsMessage.Packing.class);
+    table.add(70_164, GfsMessage.OpenPack.class);
+    table.add(70_165, GfsMessage.PublishPacked.class);
+    table.add(70_166, GfsMessage.StillPacked.class);
+    table.add(70_167, GfsMessage.Unpack.class);
+    table.add(70_168, GfsMessage.MovePacked.class);
+    table.add(70_169, GfsEvent.PackOpened.class);
+    table.add(70_170, GfsEvent.PackClosed.class);
+    table.add(70_171, GfsEvent.PackDropped.class);
+    table.add(70_172, GfsEvent.DraftPacked.class);
+    table.add(70_173, GfsEvent.FilesMoved.class);
+    table.add(70_174, GfsEvent.Unpacked.class);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.FileVersion;
@@ -133,10 +134,23 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param wantsPlaces whether a plain file may be answered by {@link Places} with its first
    *     chunks, which saves a reader a trip
    * @param wantsMetadata whether a master that knows objects is to answer by {@link ObjectFound}
+   * @param wantsPacking whether a master that packs small files is to answer by {@link Packing}
    */
   @Growing
-  record Stat(Address replyTo, long id, String path, boolean wantsPlaces, boolean wantsMetadata)
+  record Stat(
+      Address replyTo,
+      long id,
+      String path,
+      boolean wantsPlaces,
+      boolean wantsMetadata,
+      boolean wantsPacking)
       implements MasterRequest {
+
+    /** Without the question about packs. */
+    public Stat(Address replyTo, long id, String path, boolean wantsPlaces, boolean wantsMetadata) {
+      this(replyTo, id, path, wantsPlaces, wantsMetadata, false);
+    }
+
     /** Without an object's metadata. */
     public Stat(Address replyTo, long id, String path, boolean wantsPlaces) {
       this(replyTo, id, path, wantsPlaces, false);
@@ -347,7 +361,9 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param draftId which has the bytes; 0 if the object is to share the chunks of the sources
    * @param sources must all be unchanged
    * @param upload a folder that is deleted in the same step; empty for none
+   * @param packed where the bytes are instead of in a draft; else null
    */
+  @Growing
   @InternalApi
   record PutObject(
       Address replyTo,
@@ -358,8 +374,24 @@ public sealed interface GfsMessage extends KryoMessage {
       long draftId,
       long length,
       List<FileVersion> sources,
-      String upload)
-      implements ObjectChange {}
+      String upload,
+      PackRange packed)
+      implements ObjectChange {
+
+    /** Of bytes that are in no pack. */
+    public PutObject(
+        Address replyTo,
+        long id,
+        ObjectKey key,
+        Condition condition,
+        byte[] metadata,
+        long draftId,
+        long length,
+        List<FileVersion> sources,
+        String upload) {
+      this(replyTo, id, key, condition, metadata, draftId, length, sources, upload, null);
+    }
+  }
 
   /** Answer: {@link Done}. */
   @InternalApi
@@ -396,6 +428,60 @@ public sealed interface GfsMessage extends KryoMessage {
   /** Not done, for a reason that S3 knows. */
   @InternalApi
   record Declined(long id, ObjectProblem problem, String text) implements Answer {}
+
+  // ---- Clients and the master: packs, in which small files share a chunk ----
+
+  /**
+   * The master takes packs, and no node is left that cannot read them.
+   *
+   * @param mostBytes of a file in a pack
+   * @param replication of the packs that writers get
+   * @param idleMillis after so long without a file a writer leaves its pack, which then closes
+   */
+  @Growing
+  @InternalApi
+  record Packing(long id, int mostBytes, int replication, long idleMillis) implements Answer {}
+
+  /** One that no master of 60466c04 can read. */
+  @InternalApi
+  sealed interface PackRequest extends MasterRequest {}
+
+  /**
+   * Begins a pack, which its client writes and renews like a draft of one chunk. Answer: {@link
+   * Status}.
+   *
+   * @param replication of the packs that a compaction empties; 0 from any other writer
+   */
+  @InternalApi
+  record OpenPack(Address replyTo, long id, int replication) implements PackRequest {}
+
+  /**
+   * As {@link Publish}, for bytes that all replicas of an open pack have.
+   *
+   * @param chunkSize of the file, should it grow; 0 for the master's default
+   */
+  @InternalApi
+  record PublishPacked(
+      Address replyTo, long id, PackRange range, long chunkSize, String path, boolean overwrite)
+      implements PackRequest {}
+
+  /** Not done, until the client has given this file a chunk of its own by {@link Unpack}. */
+  @InternalApi
+  record StillPacked(long id, FileStatus file) implements Answer {}
+
+  /** A packed file takes the chunk of a draft with the same bytes. Answer: {@link Done}. */
+  @InternalApi
+  record Unpack(Address replyTo, long id, long fileId, long draftId) implements PackRequest {}
+
+  /**
+   * Files of one pack have copies in another, open one. Answer: {@link Done}.
+   *
+   * @param offsets of the copies, one for each file
+   */
+  @InternalApi
+  record MovePacked(
+      Address replyTo, long id, long from, long to, List<Long> fileIds, List<Integer> offsets)
+      implements PackRequest {}
 
   // ---- Operators and the master: replicas and disks ----
 

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.master.metadata.GivenAnswers;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
@@ -27,7 +28,8 @@ public record GfsSettings(
     Duration serverLease,
     Master master,
     @InternalApi Names names,
-    int balanceThreshold) {
+    int balanceThreshold,
+    @InternalApi Packs packs) {
 
   /** Programs get their settings from {@link #of}, so this list may grow. */
   @InternalApi
@@ -41,7 +43,24 @@ public record GfsSettings(
       Duration heartbeat,
       Duration serverLease,
       Master master) {
-    this(chunkSize, replication, lease, heartbeat, serverLease, master, Names.RELEASED, 0);
+    this(
+        chunkSize,
+        replication,
+        lease,
+        heartbeat,
+        serverLease,
+        master,
+        Names.RELEASED,
+        0,
+        Packs.NONE);
+  }
+
+  /** The keys of {@code troupe.gfs.packs}. */
+  @InternalApi
+  public record Packs(int maxFileSize, int size, Duration closeAfter) {
+
+    /** For programs that make their settings by hand: no file is packed. */
+    public static final Packs NONE = new Packs(0, 4 << 20, Duration.ofMinutes(2));
   }
 
   /**
@@ -126,7 +145,16 @@ public record GfsSettings(
         serverLease,
         master(config),
         names(config),
-        config.count("master.balance-threshold", 0, 100));
+        config.count("master.balance-threshold", 0, 100),
+        packs(config));
+  }
+
+  private static Packs packs(CheckedConfig config) {
+    int file = (int) config.bytes("packs.max-file-size", 0, PackRange.MOST);
+    return new Packs(
+        file,
+        (int) config.bytes("packs.size", Math.max(LEAST_CHUNK, 4L * file), 16 << 20),
+        config.duration("packs.close-after"));
   }
 
   private static Names names(CheckedConfig config) {

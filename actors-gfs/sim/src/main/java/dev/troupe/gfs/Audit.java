@@ -4,6 +4,8 @@ import dev.troupe.gfs.GfsMessage.Locate;
 import dev.troupe.gfs.GfsMessage.Places;
 import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.OwnFiles.Doubt;
+import dev.troupe.gfs.common.Bundles;
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
@@ -14,9 +16,11 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -97,12 +101,29 @@ final class Audit {
 
   /** How many replicas each chunk should have, by handle. */
   Map<Long, Integer> replication() {
+    return replication(places());
+  }
+
+  /** A shared chunk gets as many as the most demanding of its files asks for. */
+  private static Map<Long, Integer> replication(Map<FileStatus, List<ChunkPlace>> places) {
     Map<Long, Integer> wanted = new TreeMap<>();
-    places()
-        .forEach(
-            (file, all) ->
-                all.forEach(at -> wanted.merge(at.handle(), file.replication(), Math::max)));
+    places.forEach(
+        (file, all) -> all.forEach(at -> wanted.merge(at.handle(), file.replication(), Math::max)));
     return wanted;
+  }
+
+  /** The ranges that files with a path have of each pack, by handle. */
+  Map<Long, Set<PackRange>> packs() {
+    Map<Long, Set<PackRange>> packs = new TreeMap<>();
+    places().values().stream()
+        .flatMap(List::stream)
+        .filter(place -> place.packed() != null)
+        .forEach(
+            place ->
+                packs
+                    .computeIfAbsent(place.handle(), none -> new LinkedHashSet<>())
+                    .add(place.packed()));
+    return packs;
   }
 
   private boolean isMisplaced(ChunkPlace place) {
@@ -114,7 +135,9 @@ final class Audit {
   private List<String> wrong() {
     Map<Long, ChunkPlace> chunks = new TreeMap<>();
     List<String> wrong = new ArrayList<>();
-    for (Map.Entry<FileStatus, List<ChunkPlace>> one : places().entrySet()) {
+    Map<FileStatus, List<ChunkPlace>> places = places();
+    Map<Long, Integer> wanted = replication(places);
+    for (Map.Entry<FileStatus, List<ChunkPlace>> one : places.entrySet()) {
       FileStatus file = one.getKey();
       for (ChunkPlace place : one.getValue()) {
         chunks.put(place.handle(), place);
@@ -123,7 +146,7 @@ final class Audit {
         }
         // One that nobody has written to yet gets its replicas when somebody does.
         if (place.version() > 0
-            && place.replicas().size() != Math.min(file.replication(), world.running())) {
+            && place.replicas().size() != Math.min(wanted.get(place.handle()), world.running())) {
           wrong.add(file.path() + " has " + place);
         }
       }
@@ -213,11 +236,19 @@ final class Audit {
   }
 
   private void locate(User user, FileStatus file, Map<FileStatus, List<ChunkPlace>> found) {
+    // Such a client may also get its answers in bundles.
+    String name = (world.hasPacks ? Bundles.PACK_CLIENT : "") + "audit-" + file.fileId();
     user.network()
         .world()
         .network()
-        .register("audit-" + file.fileId(), answer -> found.put(file, ((Places) answer).chunks()));
-    Address here = SimulatedNetwork.address(node.name(), "audit-" + file.fileId());
+        .register(
+            name,
+            answer -> {
+              Object first =
+                  answer instanceof GfsMessage.Answers bundle ? bundle.all().get(0) : answer;
+              found.put(file, ((Places) first).chunks());
+            });
+    Address here = SimulatedNetwork.address(node.name(), name);
     user.network()
         .send(
             SimulatedNetwork.address(GfsWorld.MASTER, GfsActors.MASTER),

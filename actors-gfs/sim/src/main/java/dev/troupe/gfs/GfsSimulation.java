@@ -10,6 +10,7 @@ import dev.troupe.testkit.sim.UsualFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.annotation.InternalApi;
@@ -98,6 +99,10 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     }
     names.add("deleter");
     names.add("auditor");
+    boolean packs = GfsWorld.hasPacks(seed);
+    if (packs) {
+      names.addAll(SimPackers.NODES);
+    }
     try (GfsWorld world = new GfsWorld(seed, servers, names, replay)) {
       Sim sim = world.sim;
       world.chunkServers.configure(SimChunkServers.SCRUBBING);
@@ -113,6 +118,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
         users.add(new SimUser(world, sim.node(name), PACE, records, claims, leastReplicas));
       }
       SimDeleter deleter = new SimDeleter(world, sim.node("deleter"), KEPT);
+      Optional<SimPackers> packers = packs ? Optional.of(new SimPackers(world)) : Optional.empty();
       ReplicaDamage damage = new ReplicaDamage(world);
       SimOperator operator = new SimOperator(world, sim.node("auditor"));
       JournalStalls stalls =
@@ -127,6 +133,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       }
       trouble(sim, damage, operator, world.buffers);
       stalls.stop();
+      packers.ifPresent(SimPackers::stop);
       sim.schedule(QUIET.dividedBy(2), damage::shortenLogs);
       quiet(sim, users);
       deleter.stop();
@@ -134,6 +141,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       audit.startAllAgain();
       operator.finish(audit);
       audit.awaitReplicas();
+      packers.ifPresent(it -> it.awaitCompaction(audit));
       damage.strikeAtRest(audit);
       SimBalancer balancer = new SimBalancer(world, audit);
       if (seed % 2 == 0) {
@@ -143,6 +151,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       }
       users.forEach(user -> audit.read(user.files()));
       deleter.read(audit);
+      packers.ifPresent(it -> it.read(audit));
       audit.read(claims);
       audit.read(records);
       world.watch.reached().forEach(reached);
@@ -154,7 +163,8 @@ public final class GfsSimulation implements Simulation<CountedReport> {
               .plus(deleter.exercised())
               .plus(operator.exercised())
               .plus(world.buffers.exercised())
-              .plus(balancer.exercised()));
+              .plus(balancer.exercised())
+              .plus(packs ? world.watch.exercisedPacks() : Counts.NONE));
     }
   }
 

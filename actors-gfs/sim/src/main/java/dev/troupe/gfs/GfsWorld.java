@@ -42,6 +42,7 @@ final class GfsWorld implements AutoCloseable {
         lease = 2 s
         heartbeat = 150 ms
         server-lease = 600 ms
+        packs.max-file-size = 0
         master {
           tick = 100 ms
           start-wait = 800 ms
@@ -83,6 +84,7 @@ final class GfsWorld implements AutoCloseable {
 
   final Sim sim;
   final ProtocolWatch watch;
+  final boolean hasPacks;
   final SimChunkServers chunkServers = new SimChunkServers(this);
   final FullBuffers buffers = new FullBuffers();
   private final List<String> servers = new ArrayList<>();
@@ -103,13 +105,20 @@ final class GfsWorld implements AutoCloseable {
     sim =
         Sim.seeded(
             seed,
-            SimSettings.defaults().withNodeConfig(SETTINGS + settings).withReplayHint(replay));
+            SimSettings.defaults()
+                .withNodeConfig(SETTINGS + (hasPacks(seed) ? SimPackers.SETTINGS : "") + settings)
+                .withReplayHint(replay));
     watch = new ProtocolWatch(sim);
+    hasPacks = hasPacks(seed) || settings.contains(SimPackers.SETTINGS);
     sim.node(MASTER, this::master);
     for (int i = 1; i <= chunkServers; i++) {
       addServer();
     }
     users.forEach(user -> sim.node(user, this::user));
+  }
+
+  static boolean hasPacks(long seed) {
+    return seed >= SimPackers.FIRST_SEED;
   }
 
   /** Starts one more chunkserver, and returns its name. */

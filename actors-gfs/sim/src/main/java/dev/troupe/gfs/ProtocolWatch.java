@@ -195,6 +195,10 @@ final class ProtocolWatch {
       count("replicas lost", message);
     } else if (message instanceof Refused refused && refused.why() == Refusal.DAMAGED) {
       count("damaged replicas read", message);
+    } else if (message instanceof GfsMessage.Requests bundle) {
+      bundle.all().forEach(this::count);
+    } else if (message instanceof GfsMessage.PackRequest) {
+      count(message.getClass().getSimpleName(), message);
     } else if (message instanceof HeartbeatSeen seen) {
       seen.garbage().forEach(garbage -> count("replicas discarded", garbage));
     }
@@ -226,5 +230,13 @@ final class ProtocolWatch {
         .with("found damaged", counted("damaged replicas read"))
         .with("discarded", counted("replicas discarded"))
         .with("chunks padded", counted("paddings"));
+  }
+
+  Counts exercisedPacks() {
+    return Counts.NONE
+        .with("packs", counted("OpenPack"))
+        .with("files packed", counted("PublishPacked"))
+        .with("files unpacked", counted("Unpack"))
+        .with("packs compacted", counted("MovePacked"));
   }
 }

@@ -18,5 +18,7 @@ final class Rule {
   static final String MOVE_KEEPS = "a move costs a chunk no replica and no rack (§4.3)";
   static final String CHECKED = "a check finds what is wrong, and nothing else";
 
+  static final String COMPACTED = "deleted small files give their room back, and compaction ends";
+
   private Rule() {}
 }

@@ -15,12 +15,13 @@ final class MutantProbe {
   public static void main(String[] args) {
     Probe.tests(
         "dev.troupe.gfs",
-        "(?!.*(ChunkServer|RareCases|GoodReplicas|FoundCases|CommittedLength|Snapshot|BadSector|DamagedReplica|LeavingServers|Leftovers|LateCopy|PowerFailure|JournalDamage|Rebalancing|Registration|RepeatedChange|LargeCluster|Scrubbing|SeveralDisks|Objects|ObjectListing)Test).*");
+        "(?!.*(ChunkServer|RareCases|GoodReplicas|FoundCases|CommittedLength|Snapshot|BadSector|DamagedReplica|LeavingServers|Leftovers|LateCopy|PowerFailure|JournalDamage|Rebalancing|Registration|RepeatedChange|LargeCluster|Scrubbing|SeveralDisks|Objects|ObjectListing|Packs)Test).*");
     GfsSimulation simulation = new GfsSimulation("./troupe sim gfs --seed {seed}");
     ObjectSimulation objects = new ObjectSimulation("./troupe sim gfs --objects --seed {seed}");
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim gfs --objects", seed, objects::run);
       Probe.simulate("./troupe sim gfs", seed, simulation::run);
+      Probe.simulate("./troupe sim gfs", SimPackers.FIRST_SEED + seed, simulation::run);
     }
     Probe.survived();
   }

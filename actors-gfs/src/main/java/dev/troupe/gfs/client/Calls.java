@@ -62,9 +62,11 @@ final class Calls {
       TimerScheduler<GfsClient.Command> timers) {
     this.world = world;
     this.timers = timers;
+    String drawn = "%016x%016x".formatted(world.random().nextLong(), world.random().nextLong());
     String name =
-        (world.random() instanceof SharedName ? SharedName.PREFIX : Bundles.CLIENT)
-            + "%016x%016x".formatted(world.random().nextLong(), world.random().nextLong());
+        world.random() instanceof SharedName
+            ? SharedName.PREFIX + drawn
+            : Bundles.PACK_CLIENT + drawn.substring(1);
     this.self =
         world
             .network()

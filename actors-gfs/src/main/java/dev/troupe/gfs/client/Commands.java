@@ -32,8 +32,10 @@ final class Commands {
 
   /**
    * As {@link GfsClient.BeginWrite}, but {@link GfsClient.EndWrite} leaves the draft unpublished.
+   *
+   * @param mayPack whether a small file may go into a pack; see {@code PackRange.asDraft}
    */
-  record BeginDraft(long session, String path, WriteOptions options)
+  record BeginDraft(long session, String path, WriteOptions options, boolean mayPack)
       implements GfsClient.Internal {}
 
   /** See {@link Gfs#truncate}. */

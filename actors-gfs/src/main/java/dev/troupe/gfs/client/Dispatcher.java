@@ -1,6 +1,7 @@
 package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.FileKind;
+import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsClient.Append;
 import dev.troupe.gfs.GfsClient.Ask;
@@ -12,6 +13,7 @@ import dev.troupe.gfs.GfsClient.ReadPiece;
 import dev.troupe.gfs.GfsClient.Stop;
 import dev.troupe.gfs.GfsClient.WritePiece;
 import dev.troupe.gfs.GfsClientWorld;
+import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
@@ -52,8 +54,10 @@ public final class Dispatcher {
   private final MasterCalls master;
   private final ReadPieces reader;
   private final WriteData data;
+  private final WriteSessions sessions;
+  private final PackWriter packs;
   private final Runnable onEnd;
-  private final Map<Long, WriteSession> writes = new LinkedHashMap<>();
+  private final Map<Long, FileWrite> writes = new LinkedHashMap<>();
   private final Map<String, RecordAppender> appenders = new LinkedHashMap<>();
 
   public Dispatcher(
@@ -64,9 +68,11 @@ public final class Dispatcher {
     this.onEnd = onEnd;
     this.world = world;
     this.calls = new Calls(world, context, timers);
-    this.master = new MasterCalls(world, calls, context.getSelf());
+    this.master = new MasterCalls(world, calls, context.getSelf(), this::unpack);
     this.reader = new ReadPieces(world, calls, master, new LocalReads(world, context));
     this.data = new WriteData(world, calls);
+    this.sessions = new WriteSessions(world, calls, master, data);
+    this.packs = new PackWriter(sessions);
   }
 
   public Receive<Command> receive() {
@@ -86,6 +92,7 @@ public final class Dispatcher {
         .onMessage(BeginDraft.class, this::onBeginDraft)
         .onMessage(BeginAppend.class, this::onBeginAppend)
         .onMessage(Truncate.class, this::onTruncate)
+        .onMessage(Compaction.Begin.class, this::onCompact)
         .onMessage(EndWrite.class, this::onEndWrite)
         .onMessage(ForgetWrite.class, this::onForgetWrite)
         .onMessage(Stop.class, stop -> Behaviors.stopped())
@@ -166,24 +173,36 @@ public final class Dispatcher {
   }
 
   private Behavior<Command> onBeginWrite(BeginWrite begin) {
-    WriteSession session =
-        new WriteSession(world, calls, master, data, begin.path(), begin.options());
-    writes.put(begin.session(), session);
-    session.begin();
+    writes.put(begin.session(), newFile(begin.path(), begin.options(), false, true));
     return Behaviors.same();
   }
 
   private Behavior<Command> onBeginDraft(BeginDraft begin) {
-    WriteSession session =
-        new WriteSession(world, calls, master, data, begin.path(), begin.options());
-    writes.put(begin.session(), session);
-    session.beginDraft();
+    writes.put(begin.session(), newFile(begin.path(), begin.options(), true, begin.mayPack()));
+    return Behaviors.same();
+  }
+
+  private FileWrite newFile(
+      String path, WriteOptions options, boolean staysDraft, boolean mayPack) {
+    if (mayPack && world.settings().packedBytes() > 0) {
+      return new SmallWrite(sessions, packs, path, options, staysDraft);
+    }
+    WriteSession session = sessions.create(path, options);
+    session.begin(staysDraft, sessions.nanos());
+    return session;
+  }
+
+  private void unpack(FileStatus file, Runnable onDone, Consumer<GfsException> onFailure) {
+    new Unpacking(sessions, reader, file, onDone, onFailure).begin();
+  }
+
+  private Behavior<Command> onCompact(Compaction.Begin begin) {
+    new Compaction(sessions, reader, begin).begin();
     return Behaviors.same();
   }
 
   private Behavior<Command> onBeginAppend(BeginAppend begin) {
-    WriteSession session =
-        new WriteSession(world, calls, master, data, begin.path(), WriteOptions.replace());
+    WriteSession session = sessions.create(begin.path(), WriteOptions.replace());
     writes.put(begin.session(), session);
     session.reopen(begin.fileId());
     return Behaviors.same();
@@ -195,17 +214,17 @@ public final class Dispatcher {
   }
 
   private Behavior<Command> onWritePiece(WritePiece piece) {
-    writes.get(piece.session()).add(piece.bytes(), piece.replyTo());
+    writes.get(piece.session()).add(piece.bytes(), piece.replyTo()::tell);
     return Behaviors.same();
   }
 
   private Behavior<Command> onEndWrite(EndWrite end) {
-    writes.get(end.session()).end(end.replyTo());
+    writes.get(end.session()).end(end.replyTo()::tell);
     return Behaviors.same();
   }
 
   private Behavior<Command> onForgetWrite(ForgetWrite forget) {
-    WriteSession session = writes.remove(forget.session());
+    FileWrite session = writes.remove(forget.session());
     if (session != null) {
       session.close();
     }
@@ -227,7 +246,7 @@ public final class Dispatcher {
   private Behavior<Command> onPostStop(PostStop stop) {
     try {
       calls.close();
-      writes.values().forEach(WriteSession::close);
+      writes.values().forEach(FileWrite::close);
       appenders.values().forEach(RecordAppender::close);
       master.sendWaiting(); // Such as the drafts that have just been given up.
     } finally {

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsClientWorld;
@@ -25,9 +26,15 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** Finds the master, and repeats a client's requests until it has answered. */
 final class MasterCalls {
 
+  /** Gives a packed file a chunk of its own, and calls one of the two. */
+  interface Unpacker {
+    void unpack(FileStatus file, Runnable onDone, Consumer<GfsException> onFailure);
+  }
+
   private final GfsClientWorld world;
   private final Calls calls;
   private final ActorRef<GfsClient.Command> client;
+  private final Unpacker unpacker;
   private final Map<Long, Question> open = new LinkedHashMap<>();
   private final List<MasterRequest> waiting = new ArrayList<>();
 
@@ -39,8 +46,10 @@ final class MasterCalls {
   /** Whether the master has sent one of the {@link Bundles}, and has not been silent since. */
   private boolean bundles;
 
-  MasterCalls(GfsClientWorld world, Calls calls, ActorRef<GfsClient.Command> client) {
+  MasterCalls(
+      GfsClientWorld world, Calls calls, ActorRef<GfsClient.Command> client, Unpacker unpacker) {
     this.client = client;
+    this.unpacker = unpacker;
     this.world = world;
     this.calls = calls;
     this.address = among(world);
@@ -170,6 +179,9 @@ final class MasterCalls {
         beganNanos = world.clock().monotonicNanos();
         heard = true;
         calls.await(id, world.settings().pause(), this);
+      } else if (answer instanceof GfsMessage.StillPacked packed) {
+        open.remove(id);
+        unpacker.unpack(packed.file(), this::resume, this::notUnpacked);
       } else if (!(answer instanceof Refused refused)) {
         open.remove(id);
         onAnswer.accept(answer);
@@ -181,6 +193,24 @@ final class MasterCalls {
         open.remove(id);
         onFailure.accept(new GfsException(refused.why(), path, refused.text()));
       }
+    }
+
+    /** A join may have many packed parts, so each that is unpacked counts as progress. */
+    private void resume() {
+      beganNanos = world.clock().monotonicNanos();
+      open.put(id, this);
+      send();
+    }
+
+    /** If the file is gone, the master says what that means for the request. */
+    private void notUnpacked(GfsException why) {
+      if (why.why() != Refusal.NOT_FOUND) {
+        onFailure.accept(why);
+        return;
+      }
+      heard = true;
+      open.put(id, this);
+      calls.await(id, world.settings().pause(), this);
     }
 
     @Override

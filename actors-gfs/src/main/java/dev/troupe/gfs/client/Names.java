@@ -12,6 +12,7 @@ import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Purged;
 import dev.troupe.gfs.GfsMessage.SetAttributes;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.net.Address;
 import java.util.List;
@@ -39,10 +40,15 @@ abstract class Names implements Gfs {
   @Override
   public CompletionStage<FileStatus> publishDraft(
       FileStatus draft, String path, boolean overwrite) {
+    Optional<PackRange> packed = PackRange.ofDraft(draft);
     return askMaster(
             path,
             (self, id) ->
-                new GfsMessage.Publish(self, id, draft.fileId(), path, draft.length(), overwrite))
+                packed.isPresent()
+                    ? new GfsMessage.PublishPacked(
+                        self, id, packed.get(), draft.chunkSize(), path, overwrite)
+                    : new GfsMessage.Publish(
+                        self, id, draft.fileId(), path, draft.length(), overwrite))
         .thenApply(answer -> ((GfsMessage.Status) answer).file());
   }
 

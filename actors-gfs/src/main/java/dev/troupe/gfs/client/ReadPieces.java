@@ -90,7 +90,7 @@ final class ReadPieces {
     String node = calls.self().node();
     Optional<Address> own =
         place.replicas().stream().filter(server -> server.node().equals(node)).findAny();
-    if (own.isEmpty() || !world.settings().localReads()) {
+    if (own.isEmpty() || place.packed() != null || !world.settings().localReads()) {
       onAnswer.accept(Optional.empty());
       return;
     }
@@ -175,6 +175,9 @@ final class ReadPieces {
     private int damaged;
     private int damagedRounds;
 
+    /** Whether the master was asked anew, because a packed file may have grown since. */
+    private boolean askedAnew;
+
     Reading(
         Piece piece, long beganNanos, Consumer<Bytes> onBytes, Consumer<GfsException> onFailure) {
       this.piece = piece;
@@ -213,6 +216,12 @@ final class ReadPieces {
     }
 
     private void tryAll() {
+      if (place.packed() != null && !askedAnew && (!piece.whole() || most() < piece.most())) {
+        askedAnew = true;
+        forget(chunk);
+        locate(this);
+        return;
+      }
       if (place.version() == 0 && !piece.whole()) {
         // Nobody could write to it before the master was asked; there may be no replica yet.
         places.forget(chunk);
@@ -230,9 +239,29 @@ final class ReadPieces {
       tryNext();
     }
 
+    private int most() {
+      return ReadRules.most(place, piece.offset(), piece.most());
+    }
+
+    private long offset() {
+      return ReadRules.start(place) + piece.offset();
+    }
+
+    /** Local reads know nothing of a file's start in a pack. */
+    private boolean readsFile(Address server) {
+      return place.packed() == null && local.suits(server, piece);
+    }
+
+    private void deliver(Bytes read) {
+      onBytes.accept(
+          place.packed() == null
+              ? read
+              : new Bytes(read.id(), read.bytes(), place.packed().length(), false));
+    }
+
     private void tryNext() {
       if (!torn.isEmpty() && torn.size() == place.replicas().size()) {
-        onBytes.accept(Collections.max(torn, Comparator.comparingLong(Bytes::length)));
+        deliver(Collections.max(torn, Comparator.comparingLong(Bytes::length)));
         return;
       }
       Address server = untried.poll();
@@ -240,7 +269,7 @@ final class ReadPieces {
         startOver();
         return;
       }
-      LocalReplica file = local.suits(server, piece) ? local.known(server, place, piece) : null;
+      LocalReplica file = readsFile(server) ? local.known(server, place, piece) : null;
       if (file == null) {
         ask(server, true);
       } else {
@@ -287,10 +316,10 @@ final class ReadPieces {
                   id,
                   place.handle(),
                   place.version(),
-                  piece.offset(),
-                  piece.most(),
+                  offset(),
+                  most(),
                   verifies,
-                  verifies && local.suits(server, piece)),
+                  verifies && readsFile(server)),
           1,
           answer -> {
             windows.leave(server.node(), piece.most(), answer.isPresent());
@@ -310,7 +339,7 @@ final class ReadPieces {
      */
     private void verify(Address server, BytesToVerify got) {
       LentBytes lent = got.bytes();
-      if (!Unverified.fit(piece.offset(), lent.buffer(), got.sums())) {
+      if (!Unverified.fit(offset(), lent.buffer(), got.sums())) {
         lent.close();
         ask(server, false);
       } else if (piece.scan() != null && lent.buffer().limit() == piece.most()) {
@@ -325,7 +354,7 @@ final class ReadPieces {
 
     private void succeeded(Address server, Bytes answer) {
       silent.remove(server.node());
-      onBytes.accept(answer);
+      deliver(answer);
     }
 
     private void ended(Address server, Optional<Answer> answer) {
@@ -340,7 +369,7 @@ final class ReadPieces {
         } else if (bytes.torn() && (fewer || piece.most() == 0)) {
           torn.add(bytes);
         } else {
-          onBytes.accept(bytes);
+          deliver(bytes);
           return;
         }
       } else if (answer.get() instanceof Refused refused) {

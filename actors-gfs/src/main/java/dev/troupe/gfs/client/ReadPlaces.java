@@ -51,8 +51,15 @@ final class ReadPlaces {
     }
   }
 
-  /** A copy on write has a higher handle than the chunk whose place it takes (§3.4). */
+  /**
+   * A copy on write has a higher handle than the chunk whose place it takes (§3.4). A file may
+   * leave a pack for any handle, and once it has its own chunk it never returns.
+   */
   private static boolean replaces(ChunkPlace place, Known known) {
+    boolean wasPacked = known.place().packed() != null;
+    if (place.handle() != known.place().handle() && (wasPacked || place.packed() != null)) {
+      return wasPacked;
+    }
     return place.handle() == known.place().handle()
         ? known.outdated() || known.place().version() <= place.version()
         : known.place().handle() < place.handle();

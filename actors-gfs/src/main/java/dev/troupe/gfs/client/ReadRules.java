@@ -54,6 +54,18 @@ final class ReadRules {
         : Math.floorMod(client.actor().hashCode() + place.handle(), 1 << 16);
   }
 
+  /** Where the file's bytes begin in the chunk. */
+  static long start(ChunkPlace place) {
+    return place.packed() == null ? 0 : place.packed().offset();
+  }
+
+  /** How many bytes of a piece the place may show. Behind those of a packed file lie another's. */
+  static int most(ChunkPlace place, long offset, int most) {
+    return place.packed() == null
+        ? most
+        : (int) Math.max(0, Math.min(most, place.packed().length() - offset));
+  }
+
   /** The nodes with a good replica, sorted. */
   static List<String> holders(ChunkPlace place) {
     return place.lost()

@@ -205,7 +205,12 @@ public final class Streams extends Names {
         .thenApply(
             end ->
                 new FileChunk(
-                    place.index(), offset, end, nodes, HexFormat.of().toHexDigits(place.handle())));
+                    place.index(),
+                    offset,
+                    end,
+                    nodes,
+                    HexFormat.of().toHexDigits(place.handle()),
+                    ReadRules.start(place)));
   }
 
   @Override

@@ -1,8 +1,11 @@
 package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.GfsLimits;
+import dev.troupe.gfs.GfsMessage;
+import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Lease;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.WriteOptions;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,6 +46,16 @@ final class WriteRules {
    */
   static boolean goesUnconfirmed(Address client, int bytes) {
     return client.port() == 0 && bytes <= GfsLimits.BLOCK;
+  }
+
+  /** Whether a file goes into a pack. It must also fit into one chunk of the size that it names. */
+  static boolean isPacked(GfsMessage.Packing terms, int bytes, WriteOptions options) {
+    long chunkSize = options.chunkSize();
+    return bytes <= terms.mostBytes()
+        && (options.replication() == 0 || options.replication() == terms.replication())
+        && (chunkSize == 0
+            || (chunkSize >= Math.max(bytes, GfsSettings.LEAST_CHUNK)
+                && chunkSize <= GfsSettings.MOST_CHUNK));
   }
 
   /** The chain that begins at the primary. */

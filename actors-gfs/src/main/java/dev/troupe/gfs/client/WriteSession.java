@@ -16,15 +16,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
 
 /**
  * One plain file that is being written: a draft until all of it is on all replicas, then published
  * under its path. Several pieces are under way at a time; they are written in their order.
  */
-final class WriteSession {
+final class WriteSession implements FileWrite {
 
   private enum Stage {
     WAITING,
@@ -36,10 +36,10 @@ final class WriteSession {
   /** What came from the application at once, and is acknowledged at once. */
   private static final class Piece {
     private final byte[] bytes;
-    private final ActorRef<StatusReply<Done>> replyTo;
+    private final Consumer<StatusReply<Done>> replyTo;
     private int partsLeft;
 
-    Piece(byte[] bytes, ActorRef<StatusReply<Done>> replyTo) {
+    Piece(byte[] bytes, Consumer<StatusReply<Done>> replyTo) {
       this.bytes = bytes;
       this.replyTo = replyTo;
     }
@@ -85,7 +85,7 @@ final class WriteSession {
 
   private int failures;
   private long progressNanos;
-  private ActorRef<StatusReply<FileStatus>> ender;
+  private Consumer<StatusReply<FileStatus>> ender;
   private GfsException failure;
   private boolean closed;
 
@@ -113,16 +113,12 @@ final class WriteSession {
     this.options = options;
   }
 
-  /** Opens a draft that {@link #end} hands to the caller. */
-  void beginDraft() {
-    staysDraft = true;
-    begin();
-  }
-
-  /** Opens the draft. */
-  void begin() {
+  /** Opens the draft, which {@link #end} may hand to the caller instead of publishing it. */
+  void begin(boolean keepsDraft, long beganNanos) {
+    staysDraft = keepsDraft;
     master.ask(
         path,
+        beganNanos,
         (self, id) ->
             new GfsMessage.OpenDraft(self, id, options.chunkSize(), options.replication()),
         this::opened,
@@ -143,7 +139,12 @@ final class WriteSession {
         this::fail);
   }
 
-  private void opened(Answer answer) {
+  boolean hasFailed() {
+    return failure != null;
+  }
+
+  /** The master has opened the draft, or a pack. */
+  void opened(Answer answer) {
     file = ((GfsMessage.Status) answer).file();
     if (failure != null) {
       dropDraft();
@@ -157,11 +158,11 @@ final class WriteSession {
     go();
   }
 
-  /** Takes the next bytes of the file. */
-  void add(byte[] bytes, ActorRef<StatusReply<Done>> replyTo) {
+  @Override
+  public void add(byte[] bytes, Consumer<StatusReply<Done>> replyTo) {
     Piece piece = new Piece(bytes, replyTo);
     if (failure != null) {
-      replyTo.tell(StatusReply.error(failure));
+      replyTo.accept(StatusReply.error(failure));
     } else if (file == null) {
       early.add(piece);
     } else {
@@ -180,18 +181,19 @@ final class WriteSession {
     cuts.forEach(part -> parts.add(new Part(piece, part)));
   }
 
-  /** No more bytes come: the file gets its path when all are written. */
-  void end(ActorRef<StatusReply<FileStatus>> replyTo) {
+  @Override
+  public void end(Consumer<StatusReply<FileStatus>> replyTo) {
     ender = replyTo;
     if (failure != null) {
-      replyTo.tell(StatusReply.error(failure));
+      replyTo.accept(StatusReply.error(failure));
     } else {
       go();
     }
   }
 
-  /** The file is not wanted any more; the master collects the draft. */
-  void close() {
+  /** The master collects the draft. */
+  @Override
+  public void close() {
     closed = true;
     if (failure == null) {
       fail(new GfsException(Refusal.FAILED, path, "writing was given up"));
@@ -357,7 +359,7 @@ final class WriteSession {
     window += 1 / window;
     parts.remove(part);
     if (--part.piece.partsLeft == 0) {
-      part.piece.replyTo.tell(StatusReply.ack());
+      part.piece.replyTo.accept(StatusReply.ack());
     }
   }
 
@@ -386,7 +388,8 @@ final class WriteSession {
       FileRow draft =
           FileRow.created(file.fileId(), file.kind(), file.chunkSize(), file.replication(), 0);
       int chunks = Math.toIntExact((position + file.chunkSize() - 1) / file.chunkSize());
-      ender.tell(StatusReply.success(draft.sized(position, chunks, draft.firstChunk()).status("")));
+      ender.accept(
+          StatusReply.success(draft.sized(position, chunks, draft.firstChunk()).status("")));
       return;
     }
     master.ask(
@@ -396,7 +399,7 @@ final class WriteSession {
         answer -> {
           closed = true;
           reopened = false;
-          ender.tell(StatusReply.success(((GfsMessage.Status) answer).file()));
+          ender.accept(StatusReply.success(((GfsMessage.Status) answer).file()));
         },
         this::fail);
   }
@@ -428,15 +431,15 @@ final class WriteSession {
       failure = why;
       dropDraft();
       round++;
-      early.forEach(piece -> piece.replyTo.tell(StatusReply.error(why)));
+      early.forEach(piece -> piece.replyTo.accept(StatusReply.error(why)));
       parts.stream()
           .map(part -> part.piece)
           .distinct()
-          .forEach(piece -> piece.replyTo.tell(StatusReply.error(why)));
+          .forEach(piece -> piece.replyTo.accept(StatusReply.error(why)));
       early.clear();
       parts.clear();
       if (ender != null) {
-        ender.tell(StatusReply.error(why));
+        ender.accept(StatusReply.error(why));
       }
     }
   }

@@ -50,12 +50,13 @@ final class Writes implements ObjectClient.Calls {
     return client.call(path, replyTo -> new Commands.AskForCaller(path, request, replyTo));
   }
 
+  /** Only the part of an upload names a chunk size, and a join needs its chunk. */
   @Override
   public Sink<ByteString, CompletionStage<FileStatus>> draft(String path, long chunkSize) {
     return sink(
         session ->
             new Commands.BeginDraft(
-                session, path, WriteOptions.replace().withChunkSize(chunkSize)));
+                session, path, WriteOptions.replace().withChunkSize(chunkSize), chunkSize == 0));
   }
 
   @Override
@@ -65,7 +66,7 @@ final class Writes implements ObjectClient.Calls {
 
   CompletionStage<FileStatus> draft(String path, byte[] piece, WriteOptions options) {
     long session = sessions.incrementAndGet();
-    client.tell(new Commands.BeginDraft(session, path, options));
+    client.tell(new Commands.BeginDraft(session, path, options, true));
     // The end waits for the piece, and fails with it.
     client.tell(new GfsClient.WritePiece(session, piece, client.system.ignoreRef()));
     return publish(session, CompletableFuture.completedFuture(Done.getInstance()));

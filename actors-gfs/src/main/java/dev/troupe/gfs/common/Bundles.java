@@ -19,6 +19,9 @@ public final class Bundles {
   /** How the name of a client begins that reads {@link GfsMessage.Answers}. */
   public static final String CLIENT = "gfs-client2-";
 
+  /** How the name of a client begins that also reads packed files. */
+  public static final String PACK_CLIENT = CLIENT + "p";
+
   /** With two of the longest paths each, they fill half a megabyte. */
   private static final int MOST = 64;
 

@@ -13,6 +13,9 @@ import org.apache.pekko.annotation.InternalApi;
  * @param folder the id of the one that it is in; 0 for a draft and for a deleted file
  * @param chunks how many it has
  * @param firstChunk its handle; the others are in {@code Tables.Table.FILE_CHUNKS}
+ * @param packId the pack that has the bytes: its own id for a pack; 0 for any other file with
+ *     chunks
+ * @param packOffset of a packed file, which has no chunks
  */
 @InternalApi
 public record FileRow(
@@ -28,44 +31,54 @@ public record FileRow(
     long deletedMillis,
     long length,
     int chunks,
-    long firstChunk) {
+    long firstChunk,
+    long packId,
+    int packOffset) {
 
   public static FileRow created(
       long id, FileKind kind, long chunkSize, int replication, long millis) {
     return new FileRow(
-        id, kind, chunkSize, replication, 0, FileAttributes.NONE, 0, "", millis, 0, 0, 0, id);
+        id, kind, chunkSize, replication, 0, FileAttributes.NONE, 0, "", millis, 0, 0, 0, id, 0, 0);
   }
 
   public static FileRow unpack(long id, byte[] bytes) {
     Unpacker in = new Unpacker(bytes);
     FileKind kind = in.number() == 0 ? FileKind.PLAIN : FileKind.RECORDS;
-    return new FileRow(
-        id,
-        kind,
-        in.number(),
-        in.count(),
-        in.number(),
-        unpack(in),
-        in.number(),
-        in.text(),
-        in.number(),
-        in.number(),
-        in.number(),
-        in.count(),
-        id + in.signed());
+    FileRow row =
+        new FileRow(
+            id,
+            kind,
+            in.number(),
+            in.count(),
+            in.number(),
+            unpack(in),
+            in.number(),
+            in.text(),
+            in.number(),
+            in.number(),
+            in.number(),
+            in.count(),
+            id + in.signed(),
+            0,
+            0);
+    return in.isAtEnd() ? row : row.inPack(id + in.signed(), in.count());
   }
 
+  /** The pack comes last, where the clients of earlier releases pass over it in a listing. */
   public byte[] pack() {
     Packer out = new Packer(64).number(kind == FileKind.PLAIN ? 0 : 1);
-    return pack(out.number(chunkSize).number(replication).number(origin), attributes)
+    pack(out.number(chunkSize).number(replication).number(origin), attributes)
         .number(folder)
         .text(name)
         .number(modifiedMillis)
         .number(deletedMillis)
         .number(length)
-        .number(chunks)
-        .signed(firstChunk - id)
-        .toBytes();
+        .number(shownChunks())
+        .signed(firstChunk - id);
+    if (packId != 0) {
+      out.signed(packId - id).number(packOffset);
+    }
+    return out.toBytes();
   }
 
   static Packer pack(Packer out, FileAttributes attributes) {
@@ -95,7 +108,7 @@ public record FileRow(
         id,
         kind,
         knownLength(),
-        chunks,
+        shownChunks(),
         chunkSize,
         replication,
         modifiedMillis,
@@ -122,7 +135,9 @@ public record FileRow(
         newDeletedMillis,
         length,
         chunks,
-        firstChunk);
+        firstChunk,
+        packId,
+        packOffset);
   }
 
   public FileRow sized(long newLength, int newChunks, long newFirstChunk) {
@@ -139,7 +154,9 @@ public record FileRow(
         deletedMillis,
         newLength,
         newChunks,
-        newFirstChunk);
+        newFirstChunk,
+        packId,
+        packOffset);
   }
 
   public FileRow described(
@@ -157,7 +174,9 @@ public record FileRow(
         deletedMillis,
         length,
         chunks,
-        firstChunk);
+        firstChunk,
+        packId,
+        packOffset);
   }
 
   public FileRow from(long newOrigin) {
@@ -174,10 +193,50 @@ public record FileRow(
         deletedMillis,
         length,
         chunks,
-        firstChunk);
+        firstChunk,
+        packId,
+        packOffset);
   }
 
   public FileRow modified(long millis) {
     return described(replication, attributes, millis);
+  }
+
+  public boolean isPack() {
+    return packId == id;
+  }
+
+  public boolean isPacked() {
+    return packId != 0 && packId != id;
+  }
+
+  /** Null unless the file is packed. */
+  public PackRange range() {
+    return isPacked() ? new PackRange(packId, packOffset, (int) length) : null;
+  }
+
+  /** To its users a packed file has one chunk. */
+  private int shownChunks() {
+    return isPacked() ? 1 : chunks;
+  }
+
+  /** Places the bytes in a pack, or with 0 in none. Only a pack itself keeps its chunks. */
+  public FileRow inPack(long newPackId, int newOffset) {
+    return new FileRow(
+        id,
+        kind,
+        chunkSize,
+        replication,
+        origin,
+        attributes,
+        folder,
+        name,
+        modifiedMillis,
+        deletedMillis,
+        length,
+        newPackId == id ? chunks : 0,
+        firstChunk,
+        newPackId,
+        newOffset);
   }
 }

@@ -15,6 +15,8 @@ import dev.troupe.gfs.master.log.CheckpointWriter;
 import dev.troupe.gfs.master.log.LogPosition;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.gfs.master.log.Standby.CaughtUp;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.packs.Compactor;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
@@ -75,6 +77,10 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
 
   private final ArrayDeque<MasterRequest> requests = new ArrayDeque<>();
   private ActorRef<Master.Batch> master;
+
+  /** Null until there is a pack. */
+  private ActorRef<Compactor.Command> compactor;
+
   private MasterStatus status = MasterStatus.RECOVERING;
   private boolean ready;
   private boolean tick;
@@ -170,9 +176,19 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
       standby.tell(new Standby.Written(done.position()));
       status = done.status().waiting(requests.size());
       setup.watcher().accept(status);
+      showPacks(done.position().state());
     }
     pass();
     return this;
+  }
+
+  private void showPacks(Metadata state) {
+    if (state.names().packs().size() > 0) {
+      if (compactor == null) {
+        compactor = getContext().spawn(Compactor.create(setup, self), "compactor");
+      }
+      compactor.tell(new Compactor.Look(state));
+    }
   }
 
   private Behavior<MasterCommand> onTick() {

@@ -59,12 +59,20 @@ final class Capacity {
 
   /** Empty if the writer has room, or should wait for it. */
   Optional<Refused> refusal(Turn turn, AskLease ask, FileEntry file) {
-    long lately = recent.stream().mapToLong(Sample::mostFree).max().orElse(Long.MAX_VALUE);
-    if (lately >= file.chunkSize() || !needsRoom(turn, ask, file) || getsRoom(turn, file)) {
+    if (lately() >= file.chunkSize() || !needsRoom(turn, ask, file) || getsRoom(turn, file)) {
       return Optional.empty();
     }
     String why = servers.whyNoRoom() + "; the nodes' status names the limit, and who uses the room";
     return Optional.of(new Refused(ask.id(), Refusal.NO_ROOM, RefusalTexts.FULL + why));
+  }
+
+  /** Whether no chunkserver has had so many bytes free for a while. */
+  boolean isFull(Turn turn, long bytes) {
+    return lately() < bytes && mostFree(turn) < bytes;
+  }
+
+  private long lately() {
+    return recent.stream().mapToLong(Sample::mostFree).max().orElse(Long.MAX_VALUE);
   }
 
   /** Whether what is deleted will make room. Any replica that goes frees heap and inodes. */

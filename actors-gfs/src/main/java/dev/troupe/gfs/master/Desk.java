@@ -64,6 +64,7 @@ import dev.troupe.gfs.master.metadata.NamespaceRules;
 import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.master.packs.Packs;
 import dev.troupe.net.Address;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +106,7 @@ public final class Desk {
   private final CopyOnWrite copyOnWrite;
   private final Snapshots snapshots;
   private final ObjectRequests objects;
+  private final Packs packs;
 
   /**
    * @param self where chunkservers answer
@@ -130,6 +132,7 @@ public final class Desk {
     this.revocations = new Revocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.snapshots = new Snapshots(settings);
     this.objects = new ObjectRequests(settings, servers, locations);
+    this.packs = new Packs(settings, peers);
     this.room = new HeapRoom(settings, peers);
     this.capacity = new Capacity(settings, servers, locations);
     this.deletions = new Deletions(settings, servers, locations, garbage, room, sinceNanos);
@@ -190,7 +193,8 @@ public final class Desk {
     GfsMessage.Answer answer = turn.state().answers().to(key);
     if (answer == null) {
       Decision decision = decideSafely(turn, request);
-      if (snapshots.holdsBack(turn, request, decision)) {
+      if (Packs.holdsBack(turn, request, decision)
+          || snapshots.holdsBack(turn, request, decision)) {
         return;
       }
       Optional<Refused> notNow =
@@ -255,7 +259,10 @@ public final class Desk {
   private Decision decide(Turn turn, MasterRequest request) {
     Metadata state = turn.state();
     if (request instanceof Stat ask) {
-      return Decision.answer(PlaceLookup.stat(turn, servers, locations, ask));
+      return Decision.answer(
+          packs.terms(state, ask).orElseGet(() -> PlaceLookup.stat(turn, servers, locations, ask)));
+    } else if (request instanceof GfsMessage.PackRequest ask) {
+      return packs.decide(turn, ask, bytes -> capacity.isFull(turn, bytes));
     } else if (request instanceof ListFolder ask) {
       return Decision.answer(Reads.list(state.names(), ask));
     } else if (request instanceof Locate ask) {
@@ -318,11 +325,12 @@ public final class Desk {
 
   private void renewDraft(Turn turn, RenewDraft ask) {
     FileEntry draft = turn.state().names().file(ask.fileId());
-    if (draft == null || !draft.isDraft()) {
+    if (draft != null && draft.isDraft()) {
+      draftUsed(turn, draft);
+    } else if (!packs.renew(turn, ask.fileId())) {
       turn.send(ask.replyTo(), new Refused(ask.id(), Refusal.NOT_FOUND, "the file was given up"));
       return;
     }
-    draftUsed(turn, draft);
     turn.send(ask.replyTo(), new Done(ask.id()));
   }
 
@@ -496,6 +504,7 @@ public final class Desk {
     retirements.tick(turn);
     balance.tick(turn);
     int before = turn.state().chunks().size();
+    packs.tick(turn);
     deletions.tick(turn);
     capacity.tick(turn, turn.state().chunks().size() < before);
     garbage.tick(turn);

@@ -124,7 +124,7 @@ public final class FileCheck {
 
   /** Returns whether it has come to the end of the file. */
   private boolean check(FileEntry file, Count count) {
-    List<Long> handles = file.chunks();
+    List<Long> handles = file.holder().chunks();
     for (; count.chunks < handles.size(); count.chunks++) {
       if (left-- <= 0) {
         return false;

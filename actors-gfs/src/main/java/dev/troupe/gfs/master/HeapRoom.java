@@ -71,6 +71,7 @@ final class HeapRoom {
     }
     boolean makesOne =
         event instanceof GfsEvent.DraftOpened
+            || event instanceof GfsEvent.DraftPacked
             || event instanceof GfsEvent.Reopened
             || event instanceof GfsEvent.RecordsCreated
             || event instanceof GfsEvent.FolderMade

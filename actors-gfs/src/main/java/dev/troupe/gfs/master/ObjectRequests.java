@@ -9,6 +9,7 @@ import dev.troupe.gfs.GfsMessage.ObjectFound;
 import dev.troupe.gfs.GfsMessage.PutObject;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.common.NamespacePathRules;
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.master.chunks.Locations;
 import dev.troupe.gfs.master.chunks.Servers;
 import dev.troupe.gfs.master.metadata.Decision;
@@ -20,6 +21,7 @@ import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.master.metadata.NamespaceRules;
 import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.master.packs.PackRules;
 import dev.troupe.gfs.objects.JoinRules;
 import dev.troupe.gfs.objects.ListRules;
 import dev.troupe.gfs.objects.ObjectException;
@@ -27,6 +29,7 @@ import dev.troupe.gfs.objects.ObjectNames;
 import dev.troupe.gfs.objects.ObjectRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Turns the requests that {@link ObjectRules} allow into events and answers. */
 final class ObjectRequests {
@@ -65,7 +68,7 @@ final class ObjectRequests {
     FileStatus file = names.status(id, ask.key().path());
     List<ChunkPlace> places =
         file.kind() == FileKind.PLAIN
-            ? PlaceLookup.firstPlaces(turn, servers, locations, id)
+            ? PlaceLookup.firstPlaces(turn, servers, locations, ask.replyTo(), id)
             : List.of();
     return new ObjectFound(ask.id(), file, names.metadata(id), places);
   }
@@ -74,7 +77,10 @@ final class ObjectRequests {
     Decision made =
         ask.key().isFolder()
             ? makeFolder(turn, ask)
-            : ask.draftId() == 0 ? adopt(turn, ask, sources) : publish(turn, ask);
+            : ask.packed() != null
+                ? PackRules.publish(
+                    settings, turn.state(), packed(ask, ask.packed(), 0), turn.millis())
+                : ask.draftId() == 0 ? share(turn, ask, sources) : publish(turn, ask);
     if (made.events().isEmpty()) {
       return made;
     }
@@ -99,6 +105,31 @@ final class ObjectRequests {
         new GfsMessage.Publish(
             ask.replyTo(), ask.id(), ask.draftId(), ask.key().path(), ask.length(), true),
         turn.millis());
+  }
+
+  private static GfsMessage.PublishPacked packed(PutObject ask, PackRange range, long chunkSize) {
+    return new GfsMessage.PublishPacked(
+        ask.replyTo(), ask.id(), range, chunkSize, ask.key().path(), true);
+  }
+
+  /** A copy shares the range of a packed source, but a part of a join needs a chunk of its own. */
+  private Decision share(Turn turn, PutObject ask, List<FileStatus> sources) {
+    Optional<FileEntry> packed =
+        sources.stream()
+            .map(source -> turn.state().names().file(source.fileId()))
+            .filter(FileEntry::isPacked)
+            .findFirst();
+    if (packed.isEmpty()) {
+      return adopt(turn, ask, sources);
+    }
+    FileEntry file = packed.get();
+    return sources.size() == 1
+        ? PackRules.share(
+            settings,
+            turn.state(),
+            packed(ask, file.row().range(), file.chunkSize()),
+            turn.millis())
+        : Decision.answer(new GfsMessage.StillPacked(ask.id(), file.status()));
   }
 
   /** Makes a file of the sources' chunks, which are sealed like those of any plain file. */

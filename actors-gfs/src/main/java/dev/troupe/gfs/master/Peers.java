@@ -27,6 +27,11 @@ public interface Peers {
     return List.of();
   }
 
+  /** Whether all voters, and all other nodes that are known, run a release with packs. */
+  default boolean readPacks() {
+    return true;
+  }
+
   /** The lowest {@code troupe.gfs.master.files} that a voter has told of. */
   default int mostFiles() {
     return Integer.MAX_VALUE;

@@ -18,6 +18,7 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.master.packs.PackRules;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +44,22 @@ final class PlaceLookup {
       return answer;
     }
     return new Places(
-        ask.id(), status.file(), firstPlaces(turn, servers, locations, status.file().fileId()));
+        ask.id(),
+        status.file(),
+        firstPlaces(turn, servers, locations, ask.replyTo(), status.file().fileId()));
   }
 
+  /** None for a client that cannot read the file; {@link #locate} then tells it why. */
   static List<ChunkPlace> firstPlaces(
-      Turn turn, Servers servers, Locations locations, long fileId) {
-    return places(turn, servers, locations, turn.state().names().file(fileId), 0, FIRST_PLACES);
+      Turn turn, Servers servers, Locations locations, Address client, long fileId) {
+    FileEntry file = turn.state().names().file(fileId);
+    return mayRead(client, file)
+        ? places(turn, servers, locations, file, 0, FIRST_PLACES)
+        : List.of();
+  }
+
+  private static boolean mayRead(Address client, FileEntry file) {
+    return !file.isPacked() || PackRules.isKnownTo(client);
   }
 
   /** A deleted file is still found until it is forgotten, by those who were reading it. */
@@ -60,6 +71,9 @@ final class PlaceLookup {
     }
     if (file == null) {
       return new Refused(ask.id(), Refusal.NOT_FOUND, "the file is deleted");
+    }
+    if (!mayRead(ask.replyTo(), file)) {
+      return PackRules.refusalOfOlderClient(ask.id());
     }
     if (ask.firstChunk() < 0 || ask.most() < 1) {
       return new Refused(ask.id(), Refusal.BAD_REQUEST, "chunks are counted from 0");
@@ -73,17 +87,20 @@ final class PlaceLookup {
   private static List<ChunkPlace> places(
       Turn turn, Servers servers, Locations locations, FileEntry file, int first, int most) {
     Metadata state = turn.state();
-    int end = (int) Math.min(file.chunks().size(), (long) first + most);
+    List<Long> handles = file.holder().chunks();
+    int end = (int) Math.min(handles.size(), (long) first + most);
     List<ChunkPlace> places = new ArrayList<>();
     for (int index = first; index < end && places.size() < Reads.MOST_AT_ONCE; index++) {
-      ChunkEntry chunk = state.chunk(file.chunks().get(index));
+      ChunkEntry chunk = state.chunk(handles.get(index));
       boolean lost = locations.isLost(turn, chunk);
       // Damaged replicas end a read, so nobody gets them while a good one may still be reported.
       List<Server> sources =
           lost ? servers.salvageable(chunk, file.kind()) : servers.readable(chunk, turn.nanos());
       List<Address> replicas = sources.stream().map(server -> server.address).toList();
       List<String> lastOn = lost || replicas.isEmpty() ? state.holders().of(chunk) : List.of();
-      places.add(new ChunkPlace(index, chunk.handle(), chunk.settled(), replicas, lost, lastOn));
+      places.add(
+          new ChunkPlace(
+              index, chunk.handle(), chunk.settled(), replicas, lost, lastOn, file.row().range()));
     }
     return places;
   }

@@ -10,6 +10,7 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.ObjectFound;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.common.PackRange;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -139,7 +140,7 @@ public final class ObjectClient implements ObjectStore {
     }
     Target target = new Target(key, condition, () -> metadata);
     return bytes.isEmpty()
-        ? publish(target, 0, 0)
+        ? publish(target, 0, 0, null)
         : publishOrDrop(target, calls.draft(key.path(), bytes.toArrayUnsafe()));
   }
 
@@ -161,7 +162,7 @@ public final class ObjectClient implements ObjectStore {
     List<FileStatus> files = parts.stream().map(StoredObject::file).toList();
     Target target = new Target(to, condition, () -> metadata, files, upload);
     if (files.isEmpty() || JoinRules.chunkSize(files).isPresent()) {
-      return publish(target, 0, files.stream().mapToLong(FileStatus::length).sum());
+      return publish(target, 0, files.stream().mapToLong(FileStatus::length).sum(), null);
     }
     return publishOrDrop(
         target,
@@ -176,7 +177,10 @@ public final class ObjectClient implements ObjectStore {
   private CompletionStage<StoredObject> publishOrDrop(
       Target target, CompletionStage<FileStatus> written) {
     return written
-        .thenCompose(draft -> publish(target, draft.fileId(), draft.length()))
+        .thenCompose(
+            draft ->
+                publish(
+                    target, draft.fileId(), draft.length(), PackRange.ofDraft(draft).orElse(null)))
         .whenComplete(
             (object, failure) -> {
               if (failure != null || target.key.isFolder()) {
@@ -190,7 +194,8 @@ public final class ObjectClient implements ObjectStore {
     calls.ask(draft.path(), (self, id) -> new GfsMessage.DropDraft(self, id, draft.fileId()));
   }
 
-  private CompletionStage<StoredObject> publish(Target target, long draftId, long length) {
+  private CompletionStage<StoredObject> publish(
+      Target target, long draftId, long length, PackRange range) {
     ObjectMetadata metadata = target.metadata.get();
     byte[] packed = metadata.pack();
     List<FileVersion> sources = target.sources.stream().map(FileVersion::of).toList();
@@ -206,7 +211,8 @@ public final class ObjectClient implements ObjectStore {
                     draftId,
                     length,
                     sources,
-                    target.upload))
+                    target.upload,
+                    range))
         .thenApply(
             answer ->
                 new StoredObject(target.key.key(), ((GfsMessage.Status) answer).file(), metadata));

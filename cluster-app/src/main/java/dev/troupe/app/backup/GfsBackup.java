@@ -186,7 +186,9 @@ final class GfsBackup implements FileService {
    */
   static String pieceName(FileChunk chunk, List<Long> versions) {
     String version = versions.isEmpty() ? "" : " " + versions.get(chunk.index());
-    return Pieces.name(chunk.handle() + " " + chunk.length() + version);
+    // The small files of a pack have one handle.
+    String start = chunk.start() == 0 ? "" : " at " + chunk.start();
+    return Pieces.name(chunk.handle() + " " + chunk.length() + version + start);
   }
 
   private Piece piece(FileStatus file, FileChunk chunk, String name) {

@@ -60,7 +60,7 @@ public final class GfsService implements DeclaredService {
   @Override
   public List<String> announcements(Config config, NodeSettings node) {
     return Stream.concat(
-            Stream.of(GfsNode.OBJECTS, GfsNode.filesRole(GfsSettings.of(config))),
+            Stream.of(GfsNode.OBJECTS, GfsNode.PACKS, GfsNode.filesRole(GfsSettings.of(config))),
             WebHdfsPort.announcements(config, node).stream())
         .toList();
   }

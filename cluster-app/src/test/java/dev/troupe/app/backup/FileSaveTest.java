@@ -127,6 +127,12 @@ class FileSaveTest {
   }
 
   @Test
+  void twoFilesOfOnePackAreTwoPieces() {
+    assertThat(GfsBackup.pieceName(new FileChunk(0, 0, 7, List.of(), "a1", 7), List.of()))
+        .isNotEqualTo(GfsBackup.pieceName(new FileChunk(0, 0, 7, List.of(), "a1", 0), List.of()));
+  }
+
+  @Test
   void onlyPiecesAreDeleted() throws IOException {
     save(file("/a", out -> out.write(1)));
     Path piece = pieces().file(Pieces.name("/a"));

@@ -45,6 +45,9 @@ public final class GfsNode implements Extension {
   /** The role of the members that can read an operation log with objects. */
   @InternalApi public static final String OBJECTS = "gfs-objects";
 
+  /** The role of the members that can read packed files, and an operation log with packs. */
+  @InternalApi public static final String PACKS = "gfs-packs";
+
   private static final String CHUNK_SERVER = "troupe.cluster.gfs.chunkserver";
   private static final NodeExtensionId<GfsNode> ID = new NodeExtensionId<>(GfsNode::new);
 
@@ -67,6 +70,7 @@ public final class GfsNode implements Extension {
     if (chunkServer.isEmpty()) {
       node.announce(NO_CHUNKS);
     }
+    node.announce(PACKS);
     node.announce(OBJECTS);
     client = new Once<>(() -> connect(node.network()));
     hints =

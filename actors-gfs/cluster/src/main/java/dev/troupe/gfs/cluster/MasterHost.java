@@ -44,6 +44,8 @@ final class MasterHost implements Peers {
   /** Remembered, so that a voter which has stopped since holds nothing up. */
   private final Set<String> withObjects = ConcurrentHashMap.newKeySet();
 
+  private final Set<String> withPacks = ConcurrentHashMap.newKeySet();
+
   /** By voter; remembered, since one that has stopped must hold all names when it is back. */
   private final Map<String, Integer> files = new ConcurrentHashMap<>();
 
@@ -84,11 +86,31 @@ final class MasterHost implements Peers {
   }
 
   private void noteRelease(Directory.Node other) {
-    if (other.roles().contains(GfsNode.OBJECTS)) {
-      withObjects.add(other.name());
+    note(other, GfsNode.OBJECTS, withObjects);
+    note(other, GfsNode.PACKS, withPacks);
+  }
+
+  private static void note(Directory.Node other, String role, Set<String> having) {
+    if (other.roles().contains(role)) {
+      having.add(other.name());
     } else if (runsGfs(other)) {
-      withObjects.remove(other.name());
+      having.remove(other.name());
     }
+  }
+
+  @Override
+  public boolean readPacks() {
+    Map<String, Directory.Node> known = directory.nodes();
+    return known.values().stream()
+            .filter(MasterHost::runsGfs)
+            .allMatch(other -> other.roles().contains(GfsNode.PACKS))
+        && node.masters().candidates().stream()
+            .allMatch(voter -> withPacks.contains(voter) || playsOtherSystems(known.get(voter)));
+  }
+
+  /** Such a voter never has the master. */
+  private static boolean playsOtherSystems(Directory.Node voter) {
+    return !showsNoSystem(voter) && !runsGfs(voter);
   }
 
   private void noteFiles(Directory.Node other) {

@@ -51,6 +51,11 @@ record MasterRun(Masters.Run run, Network plain, Peers peers) implements Network
   }
 
   @Override
+  public boolean readPacks() {
+    return peers.readPacks();
+  }
+
+  @Override
   public int mostFiles() {
     return peers.mostFiles();
   }

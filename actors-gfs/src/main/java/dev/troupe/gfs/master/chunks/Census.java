@@ -26,7 +26,7 @@ public final class Census {
    * @param good chunkservers whose replica has every acknowledged byte
    */
   void count(Turn turn, ChunkEntry chunk, FileEntry file, List<Server> good, Locations locations) {
-    if (good.isEmpty() && file.isHidden()) {
+    if (good.isEmpty() && file.isOutOfReach()) {
       forget(chunk.handle()); // Deleting a file ends the alarm about it.
       return;
     }

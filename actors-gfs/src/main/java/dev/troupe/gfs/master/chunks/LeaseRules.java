@@ -45,7 +45,7 @@ public final class LeaseRules {
       return Optional.of(new Refused(ask.id(), Refusal.NOT_YET, text));
     }
     FileEntry file = names.file(ask.fileId());
-    int next = file.chunks().size() - (SnapshotRules.needsCopy(file) ? 1 : 0);
+    int next = file.isPack() ? 0 : file.chunks().size() - (SnapshotRules.needsCopy(file) ? 1 : 0);
     if (!file.isOpen() || ask.chunk() < 0 || ask.chunk() > next) {
       String text =
           file.isOpen()

@@ -12,6 +12,10 @@ final class NamedFiles {
   private boolean more;
 
   void add(FileEntry file) {
+    if (file.isPack()) {
+      file.namedInPack(MOST + 1).forEach(this::add);
+      return;
+    }
     paths.add(
         file.isDraft()
             ? "a file that is being written"

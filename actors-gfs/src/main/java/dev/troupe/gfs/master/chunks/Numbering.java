@@ -65,6 +65,7 @@ public final class Numbering {
         || request instanceof GfsMessage.CreateRecords
         || request instanceof GfsMessage.Reopen
         || request instanceof GfsMessage.PutObject
+        || request instanceof GfsMessage.PackRequest
         || request instanceof GfsMessage.Snapshot;
   }
 

@@ -180,7 +180,10 @@ public final class Retirements {
       return;
     }
     boolean lost = locations.isLost(turn, chunk);
-    if (lost && file.isHidden()) {
+    if (lost && file.isPack() && file.isOpen()) {
+      turn.record(new GfsEvent.PackClosed(file.id())); // Its writer must publish nothing more.
+    }
+    if (lost && file.isOutOfReach()) {
       return;
     }
     if (lost && file.isDraft()) {

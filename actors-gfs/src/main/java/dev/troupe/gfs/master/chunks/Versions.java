@@ -227,7 +227,9 @@ public final class Versions {
   }
 
   private void agreeOnLength(Turn turn, NewVersion next) {
-    boolean known = leastLength(turn, next) > 0;
+    // An open pack may have acknowledged bytes behind its published ones.
+    FileEntry file = file(turn, next);
+    boolean known = leastLength(turn, next) > 0 && !(file.isPack() && file.isOpen());
     if (!next.tooShort().isEmpty()) {
       leaveBehind(turn, next, next.tooShort());
     } else if (!known && isAnotherNeeded(turn, next)) {

@@ -53,6 +53,9 @@ public final class AppendRules {
               file.length(),
               ask.keep()));
     }
+    if (file.isPacked()) {
+      return Decision.answer(new GfsMessage.StillPacked(ask.id(), file.status()));
+    }
     long draftId = state.nextFileId();
     long keep = ask.keep() < 0 ? file.length() : ask.keep();
     return withStatus(

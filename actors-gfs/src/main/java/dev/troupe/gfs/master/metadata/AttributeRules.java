@@ -3,6 +3,7 @@ package dev.troupe.gfs.master.metadata;
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsEvent;
+import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.SetAttributes;
 import dev.troupe.gfs.GfsMessage.SetReplication;
@@ -31,12 +32,14 @@ public final class AttributeRules {
     if (entry.isFolder()) {
       return Decision.refused(ask.id(), Refusal.IS_A_FOLDER, text + " is a folder");
     }
-    return FileRules.problem(GfsSettings.LEAST_CHUNK, ask.replication())
-        .map(problem -> NamespaceRules.bad(ask.id(), problem))
-        .orElseGet(
-            () ->
-                Decision.done(
-                    ask.id(), new GfsEvent.ReplicationSet(entry.fileId(), ask.replication())));
+    Optional<String> problem = FileRules.problem(GfsSettings.LEAST_CHUNK, ask.replication());
+    if (problem.isPresent()) {
+      return NamespaceRules.bad(ask.id(), problem.get());
+    }
+    FileEntry file = names.file(entry.fileId());
+    return file.isPacked() && file.replication() != ask.replication()
+        ? Decision.answer(new GfsMessage.StillPacked(ask.id(), file.status()))
+        : Decision.done(ask.id(), new GfsEvent.ReplicationSet(file.id(), ask.replication()));
   }
 
   public static Decision setAttributes(Namespace names, SetAttributes ask) {

@@ -23,7 +23,7 @@ public record Decision(List<GfsEvent> events, GfsMessage.Answer answer) {
     return new Decision(List.of(), answer);
   }
 
-  static Decision refused(long id, Refusal why, String text) {
+  public static Decision refused(long id, Refusal why, String text) {
     return answer(new GfsMessage.Refused(id, why, text));
   }
 }

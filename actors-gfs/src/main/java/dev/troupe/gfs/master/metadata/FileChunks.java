@@ -50,6 +50,10 @@ final class FileChunks {
 
   /** The row of a new file, which shares so many bytes of another. It is not stored yet. */
   static FileRow share(NamespaceEditor edit, FileEntry file, long id, long length) {
+    if (file.isPacked()) {
+      PackTable.add(edit, id, file.row().range());
+      return file.row().placed(id, 0, "", 0).sized(length, 0, id);
+    }
     int chunks = file.chunksFor(length);
     for (int i = 0; i < chunks; i++) {
       int index = i;
@@ -61,7 +65,11 @@ final class FileChunks {
   }
 
   static void forget(NamespaceEditor edit, long fileId) {
-    releaseFrom(edit, edit.names().file(fileId).row(), 0);
+    FileRow file = edit.names().file(fileId).row();
+    if (file.isPacked()) {
+      PackTable.remove(edit, fileId, file.range());
+    }
+    releaseFrom(edit, file, 0);
     edit.forget(fileId);
   }
 

@@ -110,7 +110,35 @@ public final class FileEntry {
   }
 
   public boolean isDraft() {
-    return row.kind() == FileKind.PLAIN && row.folder() == 0 && row.deletedMillis() == 0;
+    return row.kind() == FileKind.PLAIN
+        && row.folder() == 0
+        && row.deletedMillis() == 0
+        && !isPack();
+  }
+
+  /** Whether it has no path, and holds the bytes of small files. */
+  public boolean isPack() {
+    return row.isPack();
+  }
+
+  /** Whether its bytes are in a pack, so that it has no chunks. */
+  public boolean isPacked() {
+    return row.isPacked();
+  }
+
+  /** The file whose chunks have the bytes: its pack, or itself. */
+  public FileEntry holder() {
+    return isPacked() ? names.file(row.packId()) : this;
+  }
+
+  /** Up to so many of the files with a path whose bytes this pack has. */
+  public List<FileEntry> namedInPack(int most) {
+    return PackTable.named(names, id(), most);
+  }
+
+  /** Whether no path leads to its bytes, since it is hidden or a pack of deleted files alone. */
+  public boolean isOutOfReach() {
+    return isPack() ? namedInPack(1).isEmpty() : isHidden();
   }
 
   /** Whether it is deleted for good. */
@@ -125,11 +153,17 @@ public final class FileEntry {
 
   /** Whether its chunks may still grow. */
   public boolean isOpen() {
+    if (isPack()) {
+      return !isDeleted() && names.pack(id()).open();
+    }
     return isDraft() || (kind() == FileKind.RECORDS && !isDeleted() && !isHidden());
   }
 
   /** What each whole replica of a chunk has at least: all chunks but the last are full. */
   public long leastLength(int chunk) {
+    if (isPack()) {
+      return isDeleted() ? 0 : names.pack(id()).length();
+    }
     return chunk < row.chunks() - 1 ? chunkSize() : Math.max(0, length() - chunk * chunkSize());
   }
 

@@ -114,7 +114,7 @@ public final class FileRules {
   }
 
   /** Why a new file cannot have this path; empty if it can. */
-  private static Optional<Refused> cannotPut(
+  public static Optional<Refused> cannotPut(
       Namespace names, long id, NamespacePath path, boolean overwrite) {
     Namespace.Entry there = names.entry(path);
     if (there != null && there.isFolder()) {
@@ -127,7 +127,7 @@ public final class FileRules {
         .map(file -> new Refused(id, Refusal.NOT_A_FOLDER, file + " is a file"));
   }
 
-  static Optional<String> problem(long chunkSize, int replication) {
+  public static Optional<String> problem(long chunkSize, int replication) {
     if (chunkSize < GfsSettings.LEAST_CHUNK || chunkSize > GfsSettings.MOST_CHUNK) {
       return Optional.of(
           "a chunk has from "

@@ -160,6 +160,8 @@ public final class Metadata {
       return new Metadata(names, answers, retiring, lastFileId, handles, true, snapshot);
     } else if (event instanceof GfsEvent.Sharing sharing) {
       return SharingEvents.after(this, sharing, millis);
+    } else if (event instanceof GfsEvent.PackEvent packing) {
+      return PackEvents.after(this, packing, millis);
     } else if (event instanceof GfsEvent.RetirementBegun begun) {
       return withRetiring(retiring.plus(begun.node()));
     } else if (event instanceof GfsEvent.RetirementEnded ended) {
@@ -296,6 +298,10 @@ public final class Metadata {
 
   private Metadata with(Namespace newNames) {
     return new Metadata(newNames, answers, retiring, lastFileId, handles, upgraded, snapshot);
+  }
+
+  Metadata withLastFileId(long fileId) {
+    return counted(fileId, handles);
   }
 
   private Metadata counted(long fileId, GivenHandles given) {

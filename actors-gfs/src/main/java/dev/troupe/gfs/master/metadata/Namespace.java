@@ -142,6 +142,16 @@ public final class Namespace {
         row -> new FileEntry(FileRow.unpack(row.number(), row.value()), this));
   }
 
+  /** The packs that are not dropped. */
+  public NumberedTable<PackEntry> packs() {
+    return new NumberedTable<>(tables.of(Table.PACKS), PackEntry::unpack);
+  }
+
+  /** Null if there is no such pack, or it is dropped. */
+  public PackEntry pack(long packId) {
+    return packs().get(packId);
+  }
+
   /** Drafts and deleted files. */
   public NumberedTable<FileEntry> unnamed() {
     return new NumberedTable<>(tables.of(Table.UNNAMED), row -> file(row.number()));

@@ -29,7 +29,7 @@ public record SnapshotUnderWay(
   /** Whether the snapshot may have yet to share the last chunk of this file. */
   boolean needsLastChunkOf(FileEntry file) {
     FileEntry then = source.file(file.id());
-    if (then == null || then.isDraft() || !SnapshotRules.needsCopy(then)) {
+    if (then == null || then.isDraft() || then.isPacked() || !SnapshotRules.needsCopy(then)) {
       return false;
     }
     int last = then.chunksFor(then.length()) - 1;

@@ -33,7 +33,11 @@ public final class Tables {
     /** Those of the {@link #ENTRIES} that are files of records, or have any below them. */
     RECORDS,
     /** By {@link Namespace.Entry#id()}: an object's metadata. */
-    METADATA
+    METADATA,
+    /** By id, until it is dropped: a {@link PackEntry}. */
+    PACKS,
+    /** By a pack's id, an offset and a file's id: who has bytes in the pack. */
+    PACK_FILES
   }
 
   static final Tables EMPTY =

@@ -102,8 +102,12 @@ final class GfsChunkCommands {
         for (FileChunk chunk : chunks) {
           String nodes = chunk.nodes().isEmpty() ? "nobody" : String.join(", ", chunk.nodes());
           say(
-              "%6d %,15d bytes on %s, in gfs/%s.chunk",
-              chunk.index(), chunk.length(), nodes, chunk.handle());
+              "%6d %,15d bytes on %s, in gfs/%s.chunk%s",
+              chunk.index(),
+              chunk.length(),
+              nodes,
+              chunk.handle(),
+              chunk.start() == 0 ? "" : " from byte " + chunk.start());
         }
       }
     }

@@ -1,0 +1,48 @@
+package dev.troupe.gfs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.SimSeeds;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The runs of {@code ./troupe sim gfs} in which small files share chunks. */
+class PackSimulationTest {
+
+  private static final int SEEDS = 2;
+
+  private static final Queue<Counts> EXERCISED = new ConcurrentLinkedQueue<>();
+
+  static LongStream seeds() {
+    return SimSeeds.upTo(SEEDS).map(seed -> SimPackers.FIRST_SEED + seed);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void filesHoldWhateverGoesWrong(long seed) {
+    EXERCISED.add(new GfsSimulation("./troupe sim gfs --seed {seed}").run(seed).exercised());
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void objectsHoldWhateverGoesWrong(long seed) {
+    assertThat(new ObjectSimulation("./troupe sim gfs --objects --seed {seed}").run(seed).calls())
+        .isPositive();
+  }
+
+  @AfterAll
+  static void packsWereWrittenLeftAndCompacted() {
+    assumeTrue(EXERCISED.size() >= SEEDS, "one seed alone need not reach everything");
+    Map<String, Long> all = EXERCISED.stream().reduce(Counts.NONE, Counts::plus).byName();
+    assertThat(List.of("files packed", "files unpacked", "packs compacted"))
+        .allSatisfy(what -> assertThat(all.get(what)).as(what).isPositive());
+  }
+}

@@ -1,0 +1,25 @@
+package dev.troupe.gfs.master.metadata;
+
+import dev.troupe.gfs.common.Packer;
+import dev.troupe.gfs.common.Unpacker;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The use of a pack's chunk. The pack is also a file without a path, which owns that chunk.
+ *
+ * @param open whether files may still be published into it
+ * @param length the end of the last range that was ever published
+ * @param liveBytes of the files that are not forgotten yet; a range that several share counts once
+ */
+@InternalApi
+public record PackEntry(long id, boolean open, int length, int liveBytes) {
+
+  static PackEntry unpack(PackedTable.Row row) {
+    Unpacker in = new Unpacker(row.value());
+    return new PackEntry(row.number(), in.count() == 1, in.count(), in.count());
+  }
+
+  byte[] pack() {
+    return new Packer().number(open ? 1 : 0).number(length).number(liveBytes).toBytes();
+  }
+}

@@ -1,0 +1,121 @@
+package dev.troupe.gfs.master.packs;
+
+import dev.troupe.gfs.GfsEvent;
+import dev.troupe.gfs.GfsMessage;
+import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.metadata.Decision;
+import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.master.metadata.PackEntry;
+import dev.troupe.gfs.master.metadata.TableSweep;
+import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.net.Address;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Opens packs once all nodes can read them, closes those whose writer is silent, and drops those
+ * without files. No writer closes its pack, because other clients may still publish what it wrote.
+ */
+@InternalApi
+public final class Packs {
+
+  /** Packs that a tick looks at. */
+  private static final int PART = 500;
+
+  private final GfsSettings settings;
+  private final Peers peers;
+  private final TableSweep sweep = new TableSweep(PART);
+
+  /** By the id of an open pack, as far as this life of the master knows. */
+  private final TreeMap<Long, Long> heardNanos = new TreeMap<>();
+
+  public Packs(GfsSettings settings, Peers peers) {
+    this.settings = settings;
+    this.peers = peers;
+  }
+
+  /** Empty unless the client asks for them, and writers get packs. */
+  public Optional<GfsMessage.Answer> terms(Metadata state, GfsMessage.Stat ask) {
+    return ask.wantsPacking() && takesFiles(state)
+        ? Optional.of(PackRules.terms(settings, ask.id()))
+        : Optional.empty();
+  }
+
+  /** A log with a pack shows that an earlier master has seen all nodes upgraded. */
+  private boolean takesFiles(Metadata state) {
+    return settings.packs().maxFileSize() > 0
+        && state.isUpgraded()
+        && (hasPacks(state) || peers.readPacks());
+  }
+
+  private static boolean hasPacks(Metadata state) {
+    return state.names().packs().size() > 0;
+  }
+
+  /**
+   * Decides on a request, and changes nothing yet.
+   *
+   * @param isFull whether no chunkserver has so many bytes free
+   */
+  public Decision decide(Turn turn, GfsMessage.PackRequest request, LongPredicate isFull) {
+    Metadata state = turn.state();
+    if (request instanceof GfsMessage.PublishPacked ask) {
+      return PackRules.publish(settings, state, ask, turn.millis());
+    } else if (request instanceof GfsMessage.Unpack ask) {
+      return PackRules.unpack(state, ask);
+    } else if (request instanceof GfsMessage.MovePacked ask) {
+      return PackRules.move(state, ask);
+    }
+    GfsMessage.OpenPack ask = (GfsMessage.OpenPack) request;
+    // Writers leave the last room to compaction, without which no deletion would free any.
+    boolean allowed =
+        ask.replication() == 0
+            ? takesFiles(state)
+                && !isFull.test(Math.min(settings.chunkSize(), 4L * settings.packs().size()))
+            : hasPacks(state);
+    return allowed
+        ? PackRules.open(settings, ask, state.nextFileId(), turn.millis())
+        : Decision.refused(ask.id(), Refusal.FAILED, "the master opens no pack now");
+  }
+
+  /** Whether it has told the client to unpack a file first. That is not logged: it asks again. */
+  public static boolean holdsBack(Turn turn, GfsMessage.MasterRequest request, Decision decision) {
+    if (!(decision.answer() instanceof GfsMessage.StillPacked packed)) {
+      return false;
+    }
+    Address client = request.replyTo();
+    turn.send(
+        client,
+        PackRules.isKnownTo(client) ? packed : PackRules.refusalOfOlderClient(request.id()));
+    return true;
+  }
+
+  /** Notes that somebody works on this pack; false if there is no such open one. */
+  public boolean renew(Turn turn, long packId) {
+    boolean open = PackRules.isOpen(turn.state(), packId);
+    if (open) {
+      heardNanos.put(packId, turn.nanos());
+    }
+    return open;
+  }
+
+  public void tick(Turn turn) {
+    for (PackEntry pack : sweep.next(turn.state().names().packs())) {
+      if (pack.open()) {
+        long heard = heardNanos.computeIfAbsent(pack.id(), id -> turn.nanos());
+        if (turn.nanos() - heard > settings.packs().closeAfter().toNanos()) {
+          turn.record(new GfsEvent.PackClosed(pack.id()));
+        }
+      } else {
+        heardNanos.remove(pack.id());
+        if (PackRules.isGarbage(turn.state(), pack)) {
+          turn.record(new GfsEvent.PackDropped(pack.id()));
+        }
+      }
+    }
+  }
+}
