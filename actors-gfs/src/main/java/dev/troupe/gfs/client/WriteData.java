@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -90,7 +91,7 @@ final class WriteData {
   void push(
       long id, Lease lease, byte[] bytes, Consumer<Sent> onPushed, Consumer<Refused> onFailure) {
     DataId name = new DataId(calls.self().actor(), id);
-    if (cautiousPushes == 0 && WriteRules.goesUnconfirmed(calls.self(), bytes.length)) {
+    if (cautiousPushes == 0 && WriteRules.goesUnconfirmed(bytes.length)) {
       send(WriteRules.primaryFirst(lease), null, name, bytes);
       onPushed.accept(new Sent(name, false));
       return;
@@ -149,19 +150,22 @@ final class WriteData {
 
   /** Asks the primary to write what was pushed; see {@link GfsMessage.Write}. */
   void write(Lease lease, Sent data, long offset, Consumer<Optional<Answer>> onEnd) {
-    calls.ask(
-        lease.primary(),
+    BiFunction<Address, Long, GfsMessage.Write> request =
         (self, id) ->
-            new GfsMessage.Write(self, id, lease.handle(), lease.version(), data.name(), offset),
-        // Without a confirmation, silence may mean that the primary is gone.
-        data.confirmed() ? WRITE_TIMES : 1,
+            new GfsMessage.Write(self, id, lease.handle(), lease.version(), data.name(), offset);
+    Consumer<Optional<Answer>> onAnswer =
         answer -> {
           if (answer.isEmpty()
               || (answer.get() instanceof Refused refused && refused.why() != Refusal.CHUNK_FULL)) {
             cautiousPushes = CAUTIOUS_PUSHES;
           }
           onEnd.accept(answer);
-        });
+        };
+    if (data.confirmed()) {
+      calls.ask(lease.primary(), request, WRITE_TIMES, onAnswer);
+    } else { // Only once: without a confirmation, silence may mean that the primary is gone.
+      calls.askBehindData(lease.primary(), request, onAnswer);
+    }
   }
 
   private record Push(DataId name, int replicas, Set<String> having, Consumer<Sent> onPushed) {}

@@ -40,12 +40,11 @@ final class WriteRules {
   }
 
   /**
-   * Whether a write may follow its data without waiting for the replicas. Only a client outside the
-   * cluster, which has no port, sends both over one connection, where neither overtakes the other.
-   * Larger data wait, so that a chunkserver without room can hold the client back.
+   * Whether a write may follow its data without waiting for the replicas. Larger data wait, so that
+   * a chunkserver without room can hold the client back.
    */
-  static boolean goesUnconfirmed(Address client, int bytes) {
-    return client.port() == 0 && bytes <= GfsLimits.BLOCK;
+  static boolean goesUnconfirmed(int bytes) {
+    return bytes <= GfsLimits.BLOCK;
   }
 
   /** Whether a file goes into a pack. It must also fit into one chunk of the size that it names. */

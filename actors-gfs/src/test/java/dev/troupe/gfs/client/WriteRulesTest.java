@@ -15,11 +15,9 @@ class WriteRulesTest {
   }
 
   @Test
-  void onlyAFewBytesFromOutsideTheClusterGoUnconfirmed() {
-    Address outside = new Address("c", "", 0, "client");
-    assertThat(WriteRules.goesUnconfirmed(outside, GfsLimits.BLOCK)).isTrue();
-    assertThat(WriteRules.goesUnconfirmed(outside, GfsLimits.BLOCK + 1)).isFalse();
-    assertThat(WriteRules.goesUnconfirmed(member("n1"), 1)).isFalse();
+  void onlyAFewBytesGoUnconfirmed() {
+    assertThat(WriteRules.goesUnconfirmed(GfsLimits.BLOCK)).isTrue();
+    assertThat(WriteRules.goesUnconfirmed(GfsLimits.BLOCK + 1)).isFalse();
   }
 
   @Test
