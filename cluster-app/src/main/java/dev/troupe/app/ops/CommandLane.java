@@ -42,6 +42,8 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
   @InternalApi
   public static void prepare() {
     System.setProperty("io.netty.jfr.enabled", "false");
+    // Only names channels. Else Netty looks for a network card, and warns where there is a tunnel.
+    System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
     System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
     System.setProperty("slf4j.internal.verbosity", "WARN");
     LoggerFactory.getILoggerFactory();
