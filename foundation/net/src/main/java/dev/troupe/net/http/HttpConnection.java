@@ -33,6 +33,7 @@ import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.TLS;
 import org.apache.pekko.stream.javadsl.TLSPlacebo;
+import org.apache.pekko.stream.scaladsl.TcpAttributes;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -48,6 +49,9 @@ public final class HttpConnection {
 
   /** Elements that wait before TLS, where Pekko would keep 16. */
   private static final Attributes SHORT_QUEUES = Attributes.inputBuffer(2, 2);
+
+  /** TLS hands over 16 KiB at a time, and Pekko would wake the socket's actor for each. */
+  private static final Attributes JOINED_WRITES = TcpAttributes.tcpWriteBufferSize(128 << 10);
 
   private final ActorSystem<?> system;
   private final HttpPortSettings settings;
@@ -101,7 +105,7 @@ public final class HttpConnection {
         .mapAsync(1, request -> answer(request, operations))
         .join(http.atop(escaping).atop(layer(tls)))
         .joinMat(watched, Keep.right())
-        .addAttributes(SHORT_QUEUES)
+        .addAttributes(tls.isPresent() ? SHORT_QUEUES.and(JOINED_WRITES) : SHORT_QUEUES)
         .run(system)
         .whenComplete((done, never) -> end());
   }
