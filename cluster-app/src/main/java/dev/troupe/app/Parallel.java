@@ -17,7 +17,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record Parallel(int threads) {
   /** A large file has about so many MiB under way, which is the window of a writer of GFS. */
-  private static final int WINDOW = 8;
+  private static final int WINDOW = 12;
 
   /** Two windows keep the disks busy. Sixteen are more than a chunkserver has memory for. */
   private static final int BUDGET = 2 * WINDOW;

@@ -69,6 +69,7 @@ final class GfsWorld implements AutoCloseable {
           master-wait = 200 ms
           server-wait = 600 ms
           pause = 40 ms
+          write-window = 8
           renew-draft = 1 s
           append-idle = 1 s
         }
@@ -85,6 +86,7 @@ final class GfsWorld implements AutoCloseable {
   final Sim sim;
   final ProtocolWatch watch;
   final boolean hasPacks;
+  private final long diskBytes;
   final SimChunkServers chunkServers = new SimChunkServers(this);
   final FullBuffers buffers = new FullBuffers();
   private final List<String> servers = new ArrayList<>();
@@ -102,10 +104,25 @@ final class GfsWorld implements AutoCloseable {
 
   /** Creates a world with further settings. */
   GfsWorld(long seed, int chunkServers, List<String> users, String replay, String settings) {
+    this(seed, chunkServers, users, replay, settings, false);
+  }
+
+  /**
+   * @param lifeSize whether the network and the disks take pieces and chunks of the default sizes
+   */
+  GfsWorld(
+      long seed,
+      int chunkServers,
+      List<String> users,
+      String replay,
+      String settings,
+      boolean lifeSize) {
+    diskBytes = lifeSize ? 1L << 30 : DISK_BYTES;
+    SimSettings usual = SimSettings.defaults();
     sim =
         Sim.seeded(
             seed,
-            SimSettings.defaults()
+            (lifeSize ? usual.withMaxMessageBytes(2 * GfsLimits.PIECE) : usual)
                 .withNodeConfig(SETTINGS + (hasPacks(seed) ? SimPackers.SETTINGS : "") + settings)
                 .withReplayHint(replay));
     watch = new ProtocolWatch(sim);
@@ -167,7 +184,7 @@ final class GfsWorld implements AutoCloseable {
   /** That of a chunkserver. */
   FailingFolder folder(String server) {
     return folders.computeIfAbsent(
-        server, name -> new FailingFolder(new SimulatedFolder(sim.node(name).files(), DISK_BYTES)));
+        server, name -> new FailingFolder(new SimulatedFolder(sim.node(name).files(), diskBytes)));
   }
 
   /** From now on just these messages are lost, beside those that the links lose. */

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.ObjectKey;
@@ -10,9 +11,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client is on a machine without master or chunkserver, which is the longest way. */
@@ -22,15 +25,19 @@ class RoundTripsTest {
   private static final String PATIENT =
       """
       troupe.gfs {
-        chunk-size = 1 MiB
+        chunk-size = 64 MiB
+        packs.max-file-size = 64 KiB
         lease = 60 s
         master { order-timeout = 5 s, snapshot-events = 100000 }
-        chunkserver { repeat-after = 1 s, secondary-timeout = 3 s, disk-dispatcher.simulated-delay-max = 50 us }
-        client { master-wait = 2 s, server-wait = 5 s, append-idle = 60 s }
+        chunkserver { repeat-after = 1 s, secondary-timeout = 3 s }
+        chunkserver.disk-dispatcher.simulated-delay-max = 50 us
+        client { master-wait = 2 s, server-wait = 5 s, append-idle = 60 s, write-window = %s }
       }
-      """;
+      """
+          .formatted(ConfigFactory.defaultReference().getInt("troupe.gfs.client.write-window"));
 
-  private final GfsWorld world = new GfsWorld(1, 3, List.of(USER), "", PATIENT);
+  private final GfsWorld world =
+      new GfsWorld(1, 3, List.of(USER), "", PATIENT, /* lifeSize= */ true);
 
   @AfterEach
   void close() {
@@ -72,6 +79,22 @@ class RoundTripsTest {
                     i % 2 == 0
                         ? user.gfs().rename("/" + i, "/renamed" + i, false)
                         : user.gfs().delete("/" + i, false)));
+    trips.check();
+  }
+
+  @Test
+  @Tag("slow")
+  void largeFiles() {
+    RoundTrips trips = begin("GFS, 100 MB");
+    Source<ByteString, ?> large = Source.repeat(SMALL).take(100_000_000 / SMALL.size());
+    trips.countOnce(
+        "write",
+        () ->
+            call(
+                user ->
+                    large.runWith(user.gfs().write("/big", WriteOptions.create()), user.system())));
+    trips.countOnce(
+        "read", () -> call(user -> user.gfs().read("/big").runWith(Sink.ignore(), user.system())));
     trips.check();
   }
 

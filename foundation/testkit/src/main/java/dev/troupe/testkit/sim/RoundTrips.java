@@ -61,17 +61,26 @@ public final class RoundTrips {
     counted.put(name, most(call) + 1);
   }
 
+  /** Notes what one call takes, for those that are too large to repeat. */
+  public void countOnce(String name, Runnable call) {
+    counted.put(name, of(call));
+  }
+
   private double most(IntConsumer call) {
-    long messages = 0;
-    for (int number = 0; number < CALLS; number++) {
-      sim.runFor(PAUSE);
-      Duration begin = sim.now();
-      call.accept(number);
-      if (number >= FIRST_CALLS) {
-        messages = Math.max(messages, sim.now().minus(begin).dividedBy(ONE_WAY));
-      }
+    double most = 0;
+    for (int i = 0; i < CALLS; i++) {
+      int number = i;
+      double trips = of(() -> call.accept(number));
+      most = number < FIRST_CALLS ? 0 : Math.max(most, trips);
     }
-    return messages / 2.0;
+    return most;
+  }
+
+  private double of(Runnable call) {
+    sim.runFor(PAUSE);
+    Duration begin = sim.now();
+    call.run();
+    return sim.now().minus(begin).dividedBy(ONE_WAY) / 2.0;
   }
 
   /** Fails if a call took more than the manual says, or if its rows are not the counted calls. */
