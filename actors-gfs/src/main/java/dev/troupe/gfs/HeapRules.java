@@ -29,4 +29,17 @@ public final class HeapRules {
         (share - GivenAnswers.HEAP_BYTES) / (GfsSettings.Master.FILE_BYTES + REPLICA_BYTES);
     return (int) Math.max(FORMER_FILES, Math.min(MOST_FILES, files));
   }
+
+  /** Packed files have no chunks, so further names may take the heap of the absent replicas. */
+  public static int namesBeside(int files, int chunks) {
+    long absent = Math.max(0, files - chunks);
+    return (int)
+        Math.min(MOST_FILES, files + absent * REPLICA_BYTES / GfsSettings.Master.FILE_BYTES);
+  }
+
+  /** The chunks for which so many names leave room; the reverse of {@link #namesBeside}. */
+  public static int chunksBeside(int files, int names) {
+    long bytes = Math.max(0L, names - files) * GfsSettings.Master.FILE_BYTES;
+    return (int) Math.max(0, files - (bytes + REPLICA_BYTES - 1) / REPLICA_BYTES);
+  }
 }

@@ -31,6 +31,7 @@ final class HeapRoom {
   private final boolean followsHeap;
   private final Peers peers;
   private int files;
+  private boolean allFollowHeaps;
 
   HeapRoom(GfsSettings settings, Peers peers) {
     this.ownFiles = settings.master().files();
@@ -42,6 +43,7 @@ final class HeapRoom {
   /** Each voter holds all names, so the one with the smallest heap sets the limit. */
   void tick() {
     files = Math.min(ownFiles, peers.mostFiles());
+    allFollowHeaps = followsHeap && peers.filesFollowHeaps();
   }
 
   /** Why these events cannot happen; empty if they can. */
@@ -55,7 +57,7 @@ final class HeapRoom {
       return Optional.of(new Refused(id, Refusal.FAILED, why));
     }
     return more > 0
-        ? refusal(state, id, state.names().size() + more, "files and folders")
+        ? refusal(state, id, state.names().size() + more, mostNames(state), "files and folders")
         : Optional.empty();
   }
 
@@ -82,13 +84,14 @@ final class HeapRoom {
   }
 
   boolean isFull(Metadata state) {
-    return Math.max(state.names().size(), state.chunks().size()) >= most(state)
+    return state.names().size() >= mostNames(state)
+        || state.chunks().size() >= mostChunks(state)
         || isAbove(state, 1);
   }
 
   /** Why there cannot be one more chunk; empty if there can. */
   Optional<Refused> refusalOfChunk(Metadata state, long id) {
-    return refusal(state, id, state.chunks().size() + 1L, "chunks");
+    return refusal(state, id, state.chunks().size() + 1L, mostChunks(state), "chunks");
   }
 
   /**
@@ -125,13 +128,13 @@ final class HeapRoom {
 
   /** Whether so many names, of the present mean size, take more than this part of the room. */
   private boolean exceeds(Metadata state, long names, double part) {
-    return names > most(state) * part
+    return names > mostNames(state) * part
         || isAbove(state, part * (state.names().size() + 1) / (names + 1));
   }
 
-  private Optional<Refused> refusal(Metadata state, long id, long count, String what) {
+  private Optional<Refused> refusal(Metadata state, long id, long count, int most, String what) {
     String why;
-    if (count > most(state)) {
+    if (count > most) {
       String limit =
           most(state) == files && files < ownFiles
               ? "the voter with the smallest heap allows; see troupe.gfs.master.files"
@@ -140,9 +143,7 @@ final class HeapRoom {
                   : state.isUpgraded()
                       ? "its heap allows; see troupe.gfs.master.files"
                       : "troupe.gfs.master.files allows until all nodes are upgraded";
-      why =
-          String.format(
-              Locale.ROOT, "the master has %,d %s, as many as %s", most(state), what, limit);
+      why = String.format(Locale.ROOT, "the master has %,d %s, as many as %s", most, what, limit);
     } else if (isAbove(state, 1)) {
       why = "the names fill the master's share of its heap; see troupe.gfs.master.files";
     } else {
@@ -158,11 +159,23 @@ final class HeapRoom {
     return followsHeap && !state.isUpgraded() ? HeapRules.FORMER_FILES : files;
   }
 
+  private boolean sharesHeap(Metadata state) {
+    return allFollowHeaps && state.names().packs().size() > 0;
+  }
+
+  private int mostNames(Metadata state) {
+    return sharesHeap(state) ? HeapRules.namesBeside(files, state.chunks().size()) : most(state);
+  }
+
+  private int mostChunks(Metadata state) {
+    return sharesHeap(state) ? HeapRules.chunksBeside(files, state.names().size()) : most(state);
+  }
+
   /** Long names and snapshots take more than the count shows. */
   private boolean isAbove(Metadata state, double part) {
     long bytes = state.names().tables().heapBytes() + state.chunks().size() * LOCATION_BYTES;
     return followsHeap
         && state.isUpgraded()
-        && bytes > part * files * GfsSettings.Master.FILE_BYTES;
+        && bytes > part * mostNames(state) * GfsSettings.Master.FILE_BYTES;
   }
 }

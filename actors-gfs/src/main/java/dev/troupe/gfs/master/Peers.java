@@ -37,6 +37,11 @@ public interface Peers {
     return Integer.MAX_VALUE;
   }
 
+  /** Whether each voter that has told of that setting has {@code auto}. */
+  default boolean filesFollowHeaps() {
+    return true;
+  }
+
   /** The names of the nodes that have a reachable chunkserver, or may show one in a moment. */
   default List<String> expected() {
     return List.of();

@@ -59,9 +59,11 @@ public final class GfsService implements DeclaredService {
 
   @Override
   public List<String> announcements(Config config, NodeSettings node) {
-    return Stream.concat(
-            Stream.of(GfsNode.OBJECTS, GfsNode.PACKS, GfsNode.filesRole(GfsSettings.of(config))),
-            WebHdfsPort.announcements(config, node).stream())
+    return Stream.of(
+            List.of(GfsNode.OBJECTS, GfsNode.PACKS),
+            GfsNode.filesRoles(GfsSettings.of(config)),
+            WebHdfsPort.announcements(config, node))
+        .flatMap(List::stream)
         .toList();
   }
 

@@ -76,7 +76,8 @@ class HeapBudgetTest {
   @Test
   void aNodeTellsTheMasterHowManyFilesItsHeapHolds() {
     assertThat(AllServices.announcements(file("n2"), NodeSettings.of(file("n2"))))
-        .contains("gfs-files-1000");
+        .contains("gfs-files-1000")
+        .doesNotContain("gfs-files-auto");
   }
 
   @Test

@@ -91,10 +91,13 @@ public final class GfsNode implements Extension {
     return ID.of(system);
   }
 
-  /** The role by which a member tells how many files it can hold as the master. */
+  /** The roles by which a member tells how many files it can hold as the master. */
   @InternalApi
-  public static String filesRole(GfsSettings settings) {
-    return MasterHost.FILES + settings.master().files();
+  public static List<String> filesRoles(GfsSettings settings) {
+    String most = MasterHost.FILES + settings.master().files();
+    return settings.names().filesFollowHeap()
+        ? List.of(MasterHost.FILES_AUTO, most)
+        : List.of(most);
   }
 
   private void hint() {

@@ -34,6 +34,9 @@ final class MasterHost implements Peers {
   /** Begins the role by which a voter tells how many files its heap holds. */
   static final String FILES = "gfs-files-";
 
+  /** The role of a voter whose number follows its heap. */
+  static final String FILES_AUTO = FILES + "auto";
+
   private final ClusterNode node;
   private final Directory directory;
   private final GfsSettings settings;
@@ -49,6 +52,8 @@ final class MasterHost implements Peers {
   /** By voter; remembered, since one that has stopped must hold all names when it is back. */
   private final Map<String, Integer> files = new ConcurrentHashMap<>();
 
+  private final Set<String> withFixedFiles = ConcurrentHashMap.newKeySet();
+
   private volatile MasterStatus status = MasterStatus.RECOVERING;
 
   MasterHost(ClusterNode node) {
@@ -60,7 +65,7 @@ final class MasterHost implements Peers {
       actors.add(standby.get().path().name());
       directory.subscribe(nodes -> nodes.values().forEach(this::noteRelease));
       directory.subscribe(nodes -> nodes.values().forEach(this::noteFiles));
-      node.announce(GfsNode.filesRole(settings));
+      GfsNode.filesRoles(settings).forEach(node::announce);
     }
   }
 
@@ -116,7 +121,21 @@ final class MasterHost implements Peers {
   private void noteFiles(Directory.Node other) {
     other.roles().stream()
         .filter(role -> role.matches(FILES + "[0-9]{1,9}"))
-        .forEach(role -> files.put(other.name(), Integer.valueOf(role.substring(FILES.length()))));
+        .forEach(role -> noteFiles(other, Integer.parseInt(role.substring(FILES.length()))));
+  }
+
+  private void noteFiles(Directory.Node other, int most) {
+    files.put(other.name(), most);
+    if (other.roles().contains(FILES_AUTO)) {
+      withFixedFiles.remove(other.name());
+    } else {
+      withFixedFiles.add(other.name());
+    }
+  }
+
+  @Override
+  public boolean filesFollowHeaps() {
+    return node.masters().candidates().stream().noneMatch(withFixedFiles::contains);
   }
 
   @Override

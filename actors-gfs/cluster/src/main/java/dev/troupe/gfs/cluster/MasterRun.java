@@ -66,6 +66,11 @@ record MasterRun(Masters.Run run, Network plain, Peers peers) implements Network
   }
 
   @Override
+  public boolean filesFollowHeaps() {
+    return peers.filesFollowHeaps();
+  }
+
+  @Override
   public List<String> expected() {
     return peers.expected();
   }

@@ -1,0 +1,69 @@
+package dev.troupe.gfs.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.gfs.GfsEvent;
+import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.common.PackRange;
+import dev.troupe.gfs.master.metadata.Metadata;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HeapRoomTest {
+  private static final int FILES = 1_000;
+
+  private Metadata state = Metadata.EMPTY.after(new GfsEvent.Upgraded(), 1);
+
+  private static HeapRoom room(boolean allAuto) {
+    return new HeapRoom(
+        GfsSettings.of(ConfigFactory.load()),
+        new Peers() {
+          @Override
+          public List<String> older() {
+            return List.of();
+          }
+
+          @Override
+          public int mostFiles() {
+            return FILES;
+          }
+
+          @Override
+          public boolean filesFollowHeaps() {
+            return allAuto;
+          }
+        });
+  }
+
+  /** Returns how many packed files the master takes. */
+  private int fill(HeapRoom room) {
+    long pack = state.nextFileId();
+    state = state.after(new GfsEvent.PackOpened(pack, 1 << 20, 3), 1);
+    state = state.after(new GfsEvent.ChunkAdded(pack, state.nextHandle()), 1);
+    for (int count = 0; ; count++) {
+      long id = state.nextFileId();
+      List<GfsEvent> events =
+          List.of(
+              new GfsEvent.DraftPacked(id, 1 << 20, new PackRange(pack, count, 1)),
+              new GfsEvent.Published(id, "/" + count, 1));
+      if (room.refusal(state, 1, events).isPresent()) {
+        return count;
+      }
+      events.forEach(event -> state = state.after(event, 1));
+    }
+  }
+
+  @Test
+  void packedFilesTakeTheHeapOfTheReplicasThatTheySave() {
+    HeapRoom room = room(true);
+    assertThat(fill(room)).isBetween(4_595, FILES * (150 + 541) / 150);
+    assertThat(room.isFull(state)).isTrue();
+    assertThat(room.refusalOfChunk(state, 1)).isPresent();
+  }
+
+  @Test
+  void aVotersNumberHoldsForPackedFilesToo() {
+    assertThat(fill(room(false))).isBetween(FILES - 2, FILES);
+  }
+}
