@@ -144,6 +144,18 @@ class TroupeScriptTest {
     assertThat(words.contains("<-XX:TieredStopAtLevel=1>")).isNotEqualTo(early);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "gfs put -r many /many, 2g",
+    "fs --json get -r /many here, 2g",
+    "backup saved --config admin, 2g",
+    "gfs ls /, 256m"
+  })
+  void theHeapMayGrowForAListOfFiles(String line, String most) {
+    assertThat(run(top.resolve("troupe"), line.split(" ", -1)).expect(0).out())
+        .contains("<-Xmx" + most + ">");
+  }
+
   @Test
   void theOperatorsOptionsReplaceTheDefaultHeap() {
     ProcessBuilder script = builder(top.resolve("troupe"), "node");

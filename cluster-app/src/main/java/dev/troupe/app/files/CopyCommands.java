@@ -118,7 +118,9 @@ public final class CopyCommands {
       try (Progress progress = new Progress(err(), bytes)) {
         var copied = plan.runner().run(steps, parallel(items), progress);
         summarize(progress);
-        result.putArray("files").addAll(copied);
+        if (json()) {
+          copied.forEachOrdered(result.putArray("files")::add);
+        }
       }
       if (options.resume || whole.contains(true)) {
         result.put("skipped", items.size() - steps.size());

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.file.LinkOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -86,7 +87,7 @@ public interface RemoteFiles extends AutoCloseable {
   record Item(String from, String to, boolean folder, boolean link, long bytes) {}
 
   interface Runner<S> {
-    /** Returns what {@code --json} prints for each step. */
-    List<ObjectNode> run(List<S> steps, Parallel parallel, Progress progress) throws IOException;
+    /** Returns what {@code --json} prints for each step, which is made only if it is read. */
+    Stream<ObjectNode> run(List<S> steps, Parallel parallel, Progress progress) throws IOException;
   }
 }

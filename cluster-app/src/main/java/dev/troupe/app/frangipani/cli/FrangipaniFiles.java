@@ -221,8 +221,7 @@ final class FrangipaniFiles implements RemoteFiles {
           rest.run(steps, parallel, progress);
           return steps.stream()
               .map(FrangipaniFiles::item)
-              .map(it -> Json.MAPPER.createObjectNode().put("from", it.from()).put("to", it.to()))
-              .toList();
+              .map(it -> Json.MAPPER.createObjectNode().put("from", it.from()).put("to", it.to()));
         });
   }
 

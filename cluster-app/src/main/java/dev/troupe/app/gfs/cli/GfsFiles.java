@@ -136,7 +136,7 @@ record GfsFiles(
         },
         (steps, parallel, progress) ->
             new UploadBatches(connection, write, progress)
-                .run(steps, parallel).stream().map(GfsFiles::entry).toList());
+                .run(steps, parallel).stream().map(GfsFiles::entry));
   }
 
   @Override
@@ -157,14 +157,17 @@ record GfsFiles(
               step.from().path(), step.to().toString(), folder, false, step.from().length());
         },
         (steps, parallel, progress) ->
-            parallel.map(
-                steps,
-                step -> step.from().length(),
-                step -> {
-                  download.run(step, options.force, progress);
-                  progress.addFile(steps.size());
-                  return entry(step.from()).put("file", step.to().toString());
-                }));
+            parallel
+                .map(
+                    steps,
+                    step -> step.from().length(),
+                    step -> {
+                      download.run(step, options.force, progress);
+                      progress.addFile(steps.size());
+                      return step;
+                    })
+                .stream()
+                .map(step -> entry(step.from()).put("file", step.to().toString())));
   }
 
   @Override
