@@ -110,6 +110,27 @@ class GfsCommandsTest {
   }
 
   @Test
+  void manySmallFilesShareAChunkAndAreDeletedUpToAFolder() throws IOException {
+    Path many = Files.createDirectories(folder.resolve("many/m")).getParent();
+    for (int i = 0; i < 40; i++) {
+      Files.writeString(many.resolve("a" + i), "first " + i);
+      Files.writeString(many.resolve("z" + i), "last " + i);
+    }
+    gfs("put", "-r", many.toString(), "/many").expect(0);
+    assertThat(TestCluster.json(gfs("locations", "--json", "/many/a*")).findValuesAsText("start"))
+        .hasSize(40)
+        .doesNotHaveDuplicates();
+
+    assertThat(gfs("rm", "/many/*").expect(2).err()).contains("/many/m is a folder");
+    assertThat(gfs("ls", "/many").expect(0).out()).doesNotContain("/many/a").hasLineCount(41);
+    gfs("undelete", "/many/a7").expect(0);
+    assertThat(gfs("cat", "/many/a7").expect(0).out()).isEqualTo("first 7");
+    assertThat(TestCluster.json(gfs("rm", "--json", "-rf", "/many/*").expect(0)).path("deleted"))
+        .hasSize(42);
+    assertThat(gfs("ls", "/many").expect(0).out()).isEmpty();
+  }
+
+  @Test
   void mistakesAreSaidInASentence() throws IOException {
     String file = Files.writeString(folder.resolve("mistake"), "x").toString();
     assertThat(gfs("stat", "/missing").expect(1).err()).contains("/missing");

@@ -175,16 +175,31 @@ public final class NameCommands {
       try (Counting progress = new Counting(err(), "deleted")) {
         List<String> checked = new ArrayList<>();
         for (String pattern : paths) {
-          for (String path : files.matching(pattern, force)) {
-            check(files, path);
-            checked.add(path);
-            if (!files.isStrict()) {
-              delete(files, checked, progress);
-            }
+          List<String> matches = files.matching(pattern, force);
+          for (int at = 0; at < matches.size(); ) {
+            at += takeFirst(files, matches.subList(at, matches.size()), checked, progress);
           }
         }
         delete(files, checked, progress);
       }
+    }
+
+    /** Returns how many of the matches it has deleted, or has checked for later. */
+    private int takeFirst(
+        RemoteFiles files, List<String> matches, List<String> checked, Counting progress)
+        throws IOException {
+      int together = files.deleteTogether(matches);
+      if (together > 0) {
+        matches.subList(0, together).forEach(deleted::add);
+        progress.show(deleted.size());
+        return together;
+      }
+      check(files, matches.get(0));
+      checked.add(matches.get(0));
+      if (!files.isStrict()) {
+        delete(files, checked, progress);
+      }
+      return 1;
     }
 
     private void check(RemoteFiles files, String path) throws IOException {

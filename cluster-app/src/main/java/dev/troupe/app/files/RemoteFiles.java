@@ -51,6 +51,11 @@ public interface RemoteFiles extends AutoCloseable {
 
   void delete(String path, boolean recursive, Counting progress) throws IOException;
 
+  /** May delete the first of a pattern's matches together, if they are files. Returns how many. */
+  default int deleteTogether(List<String> matches) {
+    return 0;
+  }
+
   /** Returns the new path. */
   String rename(String from, String to, boolean replace) throws IOException;
 

@@ -1,5 +1,6 @@
 package dev.troupe.app.gfs;
 
+import java.util.Set;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
@@ -24,6 +25,7 @@ public final class GfsGlob {
 
   private final Gfs gfs;
   private final Map<String, Long> matchedIds = new ConcurrentHashMap<>();
+  private final Set<String> matchedFolders = ConcurrentHashMap.newKeySet();
 
   /** Looks into this file system. */
   public GfsGlob(Gfs gfs) {
@@ -74,10 +76,17 @@ public final class GfsGlob {
         : stat(path).orElseGet(() -> GfsConnection.await(gfs.statById(path, id)));
   }
 
+  boolean isMatchedFile(String path) {
+    return matchedIds.containsKey(path) && !matchedFolders.contains(path);
+  }
+
   private List<String> matches(FileWalk walk, String pattern) {
     try {
       List<FileTree.Entry> found = GfsConnection.await(walk.matches(pattern));
       found.forEach(entry -> matchedIds.put(entry.path(), entry.fileId()));
+      found.stream()
+          .filter(entry -> entry.kind() == FileTree.Kind.FOLDER)
+          .forEach(entry -> matchedFolders.add(entry.path()));
       return found.stream().map(FileTree.Entry::path).toList();
     } catch (InvalidJobException e) {
       throw new GfsException(Refusal.BAD_REQUEST, pattern, e.getMessage());
@@ -92,7 +101,8 @@ public final class GfsGlob {
   public List<String> expandOr(String text, boolean none) {
     try {
       List<String> found = expand(text);
-      return none ? found.stream().filter(path -> stat(path).isPresent()).toList() : found;
+      // The matches of a pattern were just seen.
+      return none && found.equals(List.of(text)) && stat(text).isEmpty() ? List.of() : found;
     } catch (GfsException e) {
       if (none && e.why() == Refusal.NOT_FOUND) {
         return List.of();

@@ -1,5 +1,6 @@
 package dev.troupe.app.gfs.cli;
 
+import dev.troupe.app.gfs.DeletionBatch;
 import static dev.troupe.app.gfs.GfsConnection.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -111,6 +112,11 @@ record GfsFiles(
         forGood
             ? connection.gfs().deleteForGood(path, recursive)
             : connection.gfs().delete(path, recursive));
+  }
+
+  @Override
+  public int deleteTogether(List<String> matches) {
+    return new DeletionBatch(connection, glob, forGood).deleteFirst(matches);
   }
 
   @Override
