@@ -132,7 +132,7 @@ public final class Desk {
     this.revocations = new Revocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.snapshots = new Snapshots(settings);
     this.objects = new ObjectRequests(settings, servers, locations);
-    this.packs = new Packs(settings, peers);
+    this.packs = new Packs(settings, peers::readPacks);
     this.room = new HeapRoom(settings, peers);
     this.capacity = new Capacity(settings, servers, locations);
     this.deletions = new Deletions(settings, servers, locations, garbage, room, sinceNanos);

@@ -1,6 +1,5 @@
 package dev.troupe.app.gfs;
 
-import java.util.Set;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
@@ -13,6 +12,7 @@ import dev.troupe.mapreduce.task.files.PathPattern;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;

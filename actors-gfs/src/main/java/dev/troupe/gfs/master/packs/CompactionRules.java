@@ -8,12 +8,14 @@ import dev.troupe.gfs.master.metadata.PackEntry;
 import dev.troupe.gfs.master.metadata.PackTable;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Chooses the packs whose files move into one new pack. A compaction frees more bytes than it
  * copies, or makes one chunk of many, so none follows from another for ever.
  */
-final class CompactionRules {
+@InternalApi
+public final class CompactionRules {
 
   /** So many small packs are worth merging. Each has less than this part of a pack's size. */
   static final int MERGED = 8;
@@ -27,7 +29,7 @@ final class CompactionRules {
    * Returns closed packs of one replication whose files fit into a pack; none if it is not worth
    * it.
    */
-  static List<PackEntry> choose(Namespace names, List<PackEntry> packs, int size) {
+  public static List<PackEntry> choose(Namespace names, List<PackEntry> packs, int size) {
     List<PackEntry> closed =
         packs.stream().filter(pack -> !pack.open() && pack.liveBytes() > 0).toList();
     List<PackEntry> sparse =
@@ -59,12 +61,12 @@ final class CompactionRules {
     return chosen;
   }
 
-  static int replication(Namespace names, PackEntry pack) {
+  public static int replication(Namespace names, PackEntry pack) {
     return names.file(pack.id()).replication();
   }
 
   /** The first files of these packs, as many as one compaction takes. */
-  static List<PackContent> contents(Namespace names, List<PackEntry> packs, int size) {
+  public static List<PackContent> contents(Namespace names, List<PackEntry> packs, int size) {
     List<PackContent> contents = new ArrayList<>();
     int left = MOST_FILES;
     long bytes = 0;

@@ -4,7 +4,6 @@ import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
-import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.PackEntry;
@@ -13,6 +12,7 @@ import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.net.Address;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -27,15 +27,15 @@ public final class Packs {
   private static final int PART = 500;
 
   private final GfsSettings settings;
-  private final Peers peers;
+  private final BooleanSupplier allReadPacks;
   private final TableSweep sweep = new TableSweep(PART);
 
   /** By the id of an open pack, as far as this life of the master knows. */
   private final TreeMap<Long, Long> heardNanos = new TreeMap<>();
 
-  public Packs(GfsSettings settings, Peers peers) {
+  public Packs(GfsSettings settings, BooleanSupplier allReadPacks) {
     this.settings = settings;
-    this.peers = peers;
+    this.allReadPacks = allReadPacks;
   }
 
   /** Empty unless the client asks for them, and writers get packs. */
@@ -49,7 +49,7 @@ public final class Packs {
   private boolean takesFiles(Metadata state) {
     return settings.packs().maxFileSize() > 0
         && state.isUpgraded()
-        && (hasPacks(state) || peers.readPacks());
+        && (hasPacks(state) || allReadPacks.getAsBoolean());
   }
 
   private static boolean hasPacks(Metadata state) {

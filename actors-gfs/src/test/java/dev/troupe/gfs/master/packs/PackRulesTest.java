@@ -60,7 +60,7 @@ class PackRulesTest {
 
   private final GfsSettings settings = settings(1_000);
   private Turn turn = new Turn(Metadata.EMPTY.after(new GfsEvent.Upgraded(), 1), 0, 1);
-  private Packs packs = new Packs(settings, peers);
+  private Packs packs = new Packs(settings, peers::readPacks);
 
   private static GfsSettings settings(int mostBytes) {
     return GfsSettings.of(
@@ -131,7 +131,7 @@ class PackRulesTest {
     assertThat(ask(new OpenPack(CLIENT, 1, 0))).isInstanceOf(Refused.class);
     assertThat(ask(new OpenPack(CLIENT, 1, 3))).isInstanceOf(Status.class);
     full = false;
-    packs = new Packs(settings(0), peers);
+    packs = new Packs(settings(0), peers::readPacks);
     assertThat(offersPacks()).isFalse();
     assertThat(ask(new OpenPack(CLIENT, 1, 0))).isInstanceOf(Refused.class);
     assertThat(ask(new OpenPack(CLIENT, 1, 3))).isInstanceOf(Status.class);

@@ -1,6 +1,5 @@
 package dev.troupe.app.gfs.cli;
 
-import dev.troupe.app.gfs.DeletionBatch;
 import static dev.troupe.app.gfs.GfsConnection.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import dev.troupe.app.DraftNames;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.files.CopyOptions;
 import dev.troupe.app.files.RemoteFiles;
+import dev.troupe.app.gfs.DeletionBatch;
 import dev.troupe.app.gfs.Download;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;

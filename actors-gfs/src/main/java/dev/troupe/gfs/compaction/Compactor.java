@@ -1,4 +1,4 @@
-package dev.troupe.gfs.master.packs;
+package dev.troupe.gfs.compaction;
 
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsClient;
@@ -11,6 +11,7 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.PackEntry;
 import dev.troupe.gfs.master.metadata.TableSweep;
+import dev.troupe.gfs.master.packs.CompactionRules;
 import dev.troupe.net.Address;
 import java.util.List;
 import java.util.SplittableRandom;
