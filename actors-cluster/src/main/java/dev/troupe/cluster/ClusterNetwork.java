@@ -72,11 +72,6 @@ final class ClusterNetwork implements Network {
   }
 
   @Override
-  public void sendBehindBulk(Address to, KryoMessage message) {
-    lane.send(onLane(to), message);
-  }
-
-  @Override
   public void sendFromFile(Address to, Function<byte[], KryoMessage> message, FileBytes bytes) {
     lane.sendFromFile(onLane(to), message, bytes);
   }

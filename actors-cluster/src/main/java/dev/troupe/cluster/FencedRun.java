@@ -96,9 +96,4 @@ final class FencedRun implements Masters.Run, Network {
   public void send(Address to, KryoMessage message) {
     network.send(to, new Fenced(name, activation.token(), message));
   }
-
-  @Override
-  public void sendBehindBulk(Address to, KryoMessage message) {
-    network.sendBehindBulk(to, new Fenced(name, activation.token(), message));
-  }
 }

@@ -7,7 +7,6 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Fenced;
 import dev.troupe.net.Network;
 import dev.troupe.replicated.Activation;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -38,11 +37,6 @@ class FencedRunTest {
     }
 
     @Override
-    public void sendBehindBulk(Address to, KryoMessage message) {
-      onLane.add(List.of("behind bulk", message));
-    }
-
-    @Override
     public long token() {
       return 42;
     }
@@ -64,7 +58,6 @@ class FencedRunTest {
           return Behaviors.receiveMessage(
               request -> {
                 run.network().send(request, request);
-                run.network().sendBehindBulk(request, request);
                 return Behaviors.stopped();
               });
         });
@@ -84,8 +77,6 @@ class FencedRunTest {
       unconfirmed.take().run();
 
       assertThat(onLane.take()).isEqualTo(new Fenced("echo", 42, numbered(2)));
-      assertThat(onLane.take())
-          .isEqualTo(List.of("behind bulk", new Fenced("echo", 42, numbered(2))));
       assertThat(onLane.take()).isEqualTo("echo is gone");
     } finally {
       system.terminate();

@@ -201,7 +201,8 @@ public sealed interface GfsEvent extends KryoMessage {
 
   /** A pack was begun. Its id is counted with those of files. */
   @InternalApi
-  record PackOpened(long packId, long size, int replication) implements PackEvent {}
+  record PackOpened(long packId, long size, int replication, boolean ofCompaction)
+      implements PackEvent {}
 
   /** The pack takes no further bytes. */
   @InternalApi

@@ -569,9 +569,18 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param offset in the chunk, which is its length; one below means that the client repeats
    *     itself. {@link GfsLimits#APPEND}: the primary chooses (§3.3)
+   * @param early whether it may have overtaken its data, for which the primary then waits a moment
    */
-  record Write(Address replyTo, long id, long handle, long version, DataId data, long offset)
-      implements ToChunkServer {}
+  @Growing
+  record Write(
+      Address replyTo, long id, long handle, long version, DataId data, long offset, boolean early)
+      implements ToChunkServer {
+
+    /** One that comes behind its data. */
+    public Write(Address replyTo, long id, long handle, long version, DataId data, long offset) {
+      this(replyTo, id, handle, version, data, offset, false);
+    }
+  }
 
   /** All replicas of the version have it from this offset of the chunk on. */
   record Written(long id, long offset) implements Answer {}
@@ -793,9 +802,16 @@ public sealed interface GfsMessage extends KryoMessage {
    * current version.
    *
    * @param life of the chunkserver that is meant; 0 for any
+   * @param mayOverdraw whether a full disk takes it too, since it will free more than it needs
    */
-  record CreateReplica(Address replyTo, long id, long handle, long version, long life)
+  @Growing
+  record CreateReplica(
+      Address replyTo, long id, long handle, long version, long life, boolean mayOverdraw)
       implements ReplicaOrder {
+    public CreateReplica(Address replyTo, long id, long handle, long version, long life) {
+      this(replyTo, id, handle, version, life, false);
+    }
+
     public CreateReplica(Address replyTo, long id, long handle, long version) {
       this(replyTo, id, handle, version, 0);
     }

@@ -187,6 +187,23 @@ class ChunkServerTest {
   }
 
   @Test
+  void anEarlyWriteWaitsAMomentForItsData() {
+    long id = world.nextId();
+    DataId data = new DataId("test", id + 1); // The number of the next push.
+    world.tell("n1", new GfsMessage.Write(world.client, id, HANDLE, 1, data, 0, true));
+    Duration sent = world.sim.now();
+    world.sim.runFor(Duration.ofMillis(20));
+    assertThat(world.push(bytes(10), ALL)).isEqualTo(data);
+    assertThat(world.answer(id)).isEqualTo(new GfsMessage.Written(id, 0));
+    assertThat(world.sim.now().minus(sent)).isLessThan(Duration.ofMillis(100));
+
+    long other = world.nextId();
+    DataId lost = new DataId("test", other);
+    world.tell("n1", new GfsMessage.Write(world.client, other, HANDLE, 1, lost, 10, true));
+    assertRefused(world.answer(other), Refusal.NO_DATA);
+  }
+
+  @Test
   void heartbeatsExtendALeaseThatIsNeeded_3_1() {
     for (int i = 0; i < 10; i++) {
       append(bytes(100));

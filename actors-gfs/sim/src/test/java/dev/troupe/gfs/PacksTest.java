@@ -190,6 +190,18 @@ class PacksTest {
   }
 
   @Test
+  void anObjectWhosePackClosesFailsInAWayThatClientsRepeat() {
+    audit.ask(user -> user.gfs().objects().createBucket("/b", ObjectMetadata.NONE));
+    Duration until = world.sim.now().plusSeconds(5);
+    world.lose(
+        (to, message) ->
+            message instanceof GfsMessage.PutObject && world.sim.now().compareTo(until) < 0);
+    assertThat(refusal(audit, user -> putObject(user, "k", "text"))).isEqualTo(Refusal.FAILED);
+    object("k", "text");
+    assertThat(text("/b/k")).isEqualTo("text");
+  }
+
+  @Test
   void aFileGetsAChunkWhileNoReplicaOfThePackAnswers() {
     put("/first");
     chunk("/first").nodes().forEach(world::switchOff);
@@ -252,15 +264,17 @@ class PacksTest {
   }
 
   private StoredObject object(String key, String text) {
-    return audit.ask(
-        user ->
-            user.gfs()
-                .objects()
-                .put(
-                    new ObjectKey("/b", key),
-                    Condition.NONE,
-                    ByteString.fromString(text),
-                    ObjectMetadata.NONE));
+    return audit.ask(user -> putObject(user, key, text));
+  }
+
+  private static CompletionStage<StoredObject> putObject(User user, String key, String text) {
+    return user.gfs()
+        .objects()
+        .put(
+            new ObjectKey("/b", key),
+            Condition.NONE,
+            ByteString.fromString(text),
+            ObjectMetadata.NONE);
   }
 
   @Test
@@ -309,6 +323,22 @@ class PacksTest {
     away.forEach(world::switchOn);
     world.sim.runFor(SETTLED);
     assertThat(chunk("/b").handle()).isNotEqualTo(before.handle());
+    mustBeWhole("/b");
+  }
+
+  @Test
+  void compactionFreesRoomOnFullDisks() {
+    put("/a", "/b", "/c", "/d", "/e");
+    Set<Long> before = handlesOnDisks();
+    world.chunkServers.configure("kept-free = 64 MiB");
+    audit.startAllAgain();
+    world.sim.runFor(SETTLED);
+    assertThat(refusal(audit, user -> write(user, "/more", 1, WriteOptions.create())))
+        .isEqualTo(Refusal.NO_ROOM);
+    delete("/a", "/c", "/d", "/e");
+    world.sim.runFor(SETTLED.multipliedBy(2));
+    assertThat(handlesOnDisks()).hasSize(1).doesNotContainAnyElementsOf(before);
+    assertThat(chunk("/b").nodes()).hasSize(3);
     mustBeWhole("/b");
   }
 

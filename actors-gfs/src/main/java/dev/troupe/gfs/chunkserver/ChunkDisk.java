@@ -32,6 +32,9 @@ final class ChunkDisk {
   /** Tasks at a time where there are other disks, so that one that hangs leaves them threads. */
   private static final int SHARE = 6;
 
+  /** The largest pack that the settings allow. */
+  private static final long MOST_OVERDRAFT = 16 << 20;
+
   private static final Logger LOG = LoggerFactory.getLogger(ChunkDisk.class);
 
   private record Room(long bytes, long replicas) {}
@@ -76,6 +79,9 @@ final class ChunkDisk {
 
   /** Of its replicas. */
   long usedBytes;
+
+  /** The least that it held at an overdraft since it last had room. */
+  private long overdrawnFrom = Long.MAX_VALUE;
 
   /** See {@link ChunkDisks#choose}. */
   long credit;
@@ -203,6 +209,7 @@ final class ChunkDisk {
     }
     failure = failed == null ? null : failed.toString();
     free = failed == null ? Math.max(0, room.bytes() - world.settings.keptFree()) : 0;
+    overdrawnFrom = free > 0 ? Long.MAX_VALUE : overdrawnFrom;
     freeReplicas = failed == null ? room.replicas() : 0;
   }
 
@@ -252,6 +259,15 @@ final class ChunkDisk {
     }
     free -= bytes;
     return true;
+  }
+
+  /**
+   * Lets a compaction go a little beyond the room. Further ones wait until the emptied packs are
+   * gone.
+   */
+  boolean overdraw(long bytes) {
+    overdrawnFrom = Math.min(overdrawnFrom, usedBytes);
+    return isServing() && usedBytes + bytes - overdrawnFrom <= MOST_OVERDRAFT;
   }
 
   /** All its tasks fail, even those that a thread still works on. */

@@ -128,6 +128,15 @@ final class ChunkDisks {
     return chosen;
   }
 
+  /** The disk for a replica that may overdraw it; null if none can have it. */
+  ChunkDisk chooseAmongFull(long handle) {
+    List<ChunkDisk> able =
+        serving().stream()
+            .filter(disk -> disk.freeReplicas() > 0 && !disk.duplicates.containsKey(handle))
+            .toList();
+    return able.isEmpty() ? null : able.get(Math.floorMod(handle, able.size()));
+  }
+
   /** What new bytes may take. */
   long free() {
     return disks.stream().mapToLong(ChunkDisk::free).sum();

@@ -31,6 +31,9 @@ final class Primary {
   /** How many of them are repeated at once to a secondary that does not answer. */
   private static final int REPEATED = 32;
 
+  /** A write that has overtaken its data. */
+  private record Early(Write write, long sinceNanos) {}
+
   final long version;
 
   private final World world;
@@ -41,6 +44,7 @@ final class Primary {
   private final TreeMap<Long, PrimaryMutation> underWay = new TreeMap<>();
   private final Map<DataId, PrimaryMutation> byData = new HashMap<>();
   private final List<Runnable> whenIdle = new ArrayList<>();
+  private final List<Early> early = new ArrayList<>();
   private long leaseEnd;
   private long lastWrite;
   private long lastTick;
@@ -85,7 +89,7 @@ final class Primary {
   }
 
   boolean isIdle() {
-    return underWay.isEmpty();
+    return underWay.isEmpty() && early.isEmpty();
   }
 
   boolean isOver() {
@@ -113,6 +117,38 @@ final class Primary {
   // ---- Clients ----
 
   void write(Write write) {
+    if (write.early() && lacksData(write) && early.size() < MOST_UNDER_WAY) {
+      early.add(new Early(write, world.now()));
+      world.lackData.add(replica.handle);
+      world.roles.appending(replica);
+    } else {
+      take(write);
+    }
+  }
+
+  private boolean lacksData(Write write) {
+    return mayOrder()
+        && world.buffer.get(write.data()) == null
+        && !byData.containsKey(write.data())
+        && world.mutated.get(new World.Mutated(replica.handle, write.data())) == null;
+  }
+
+  /** Takes the early writes whose data have come, and those that have waited long enough. */
+  void takeEarly() {
+    List<Early> all = List.copyOf(early);
+    early.clear();
+    for (Early one : all) {
+      if (lacksData(one.write)
+          && world.now() - one.sinceNanos < world.settings.repeatAfter().toNanos()) {
+        early.add(one);
+        world.lackData.add(replica.handle);
+      } else {
+        take(one.write);
+      }
+    }
+  }
+
+  private void take(Write write) {
     lastWrite = world.now();
     PrimaryMutation known = byData.get(write.data());
     if (known != null) {
@@ -319,6 +355,7 @@ final class Primary {
   /** The version is over; clients ask the master for the next one. */
   void end(String why) {
     over = true;
+    takeEarly();
     for (PrimaryMutation mutation : underWay.values()) {
       answer(mutation, Refusal.STALE, why);
       if (mutation.piece != null) {
@@ -331,6 +368,7 @@ final class Primary {
 
   /** Repeats what was not answered, and gives up who does not answer at all. */
   void tick() {
+    takeEarly();
     long now = world.now();
     // Whoever has slept cannot tell how long others were silent.
     boolean slept = now - lastTick > world.settings.secondaryTimeout().toNanos() / 2;

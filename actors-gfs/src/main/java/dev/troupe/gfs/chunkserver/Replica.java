@@ -39,6 +39,9 @@ final class Replica {
   /** Whether it is being deleted. */
   boolean leaving;
 
+  /** See {@link ChunkDisk#overdraw}. */
+  boolean mayOverdraw;
+
   /** How often it was read again as a duplicate. */
   int rereads;
 
@@ -81,7 +84,7 @@ final class Replica {
 
   /** Takes room on its disk for bytes that are to be appended; false if there is none. */
   boolean takeRoom(long bytes) {
-    return disk.takeRoom(bytes);
+    return disk.takeRoom(bytes) || (mayOverdraw && disk.overdraw(bytes));
   }
 
   /** Whether nothing is on its way to the disk. */

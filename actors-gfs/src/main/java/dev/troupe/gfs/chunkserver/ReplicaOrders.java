@@ -87,8 +87,15 @@ final class ReplicaOrders {
     } else if ((order.life() != 0 && order.life() != world.life) || created.contains(order)) {
       refuse(order, 0, Refusal.STALE, "the replica may have been made and lost since this order");
     } else {
-      make(order, world.draining ? null : copies.limits.choose(order.handle(), 0));
+      make(order, world.draining ? null : diskFor(order));
     }
+  }
+
+  private ChunkDisk diskFor(CreateReplica order) {
+    ChunkDisk withRoom = copies.limits.choose(order.handle(), 0);
+    return withRoom == null && order.mayOverdraw() && copies.limits.free() > 0
+        ? world.disks.chooseAmongFull(order.handle())
+        : withRoom;
   }
 
   private void make(CreateReplica order, ChunkDisk disk) {
@@ -97,6 +104,7 @@ final class ReplicaOrders {
       return;
     }
     Replica made = new Replica(world, disk, order.handle(), order.version());
+    made.mayOverdraw = order.mayOverdraw();
     world.replicas.put(order.handle(), made);
     made.change(
         none -> {

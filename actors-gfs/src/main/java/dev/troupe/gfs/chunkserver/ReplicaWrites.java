@@ -41,7 +41,7 @@ final class ReplicaWrites {
       if (push.replyTo() != null) {
         world.send(push.replyTo(), new Pushed(push.data(), world.self.node()));
       }
-      wakeSecondaries();
+      wakeThoseWhoLackData();
     }
   }
 
@@ -51,13 +51,15 @@ final class ReplicaWrites {
     }
   }
 
-  private void wakeSecondaries() {
+  private void wakeThoseWhoLackData() {
     List<Long> lacking = List.copyOf(world.lackData);
     world.lackData.clear();
     for (Long handle : lacking) {
       Replica replica = world.replicas.get(handle);
       if (replica != null && replica.secondary != null) {
         replica.secondary.goOn();
+      } else if (replica != null && replica.primary != null) {
+        replica.primary.takeEarly();
       }
     }
   }

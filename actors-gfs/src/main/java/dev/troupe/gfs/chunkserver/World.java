@@ -67,7 +67,7 @@ final class World {
   /** By handle. */
   final TreeMap<Long, Replica> replicas = new TreeMap<>();
 
-  /** Chunks that wait for data that a primary wants to have written, by handle. */
+  /** Chunks that wait for data that a client or a primary wants to have written, by handle. */
   final TreeSet<Long> lackData = new TreeSet<>();
 
   /** At which offset, for mutations that are on all replicas. */

@@ -118,25 +118,9 @@ final class Calls {
     send(id, server, request.apply(self, id), times, onEnd);
   }
 
-  /** Asks a chunkserver once, on the path of the data that were just sent to it. */
-  void askBehindData(
-      Address server,
-      BiFunction<Address, Long, ? extends KryoMessage> request,
-      Consumer<Optional<Answer>> onEnd) {
-    long id = nextId();
-    KryoMessage message = request.apply(self, id);
-    world.network().sendBehindBulk(server, message);
-    awaitServer(id, server, message, 1, onEnd);
-  }
-
   private void send(
       long id, Address server, KryoMessage request, int times, Consumer<Optional<Answer>> onEnd) {
     world.network().send(server, request);
-    awaitServer(id, server, request, times, onEnd);
-  }
-
-  private void awaitServer(
-      long id, Address server, KryoMessage request, int times, Consumer<Optional<Answer>> onEnd) {
     await(
         id,
         world.settings().serverWait(),

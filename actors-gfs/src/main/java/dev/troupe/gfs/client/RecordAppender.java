@@ -220,6 +220,7 @@ final class RecordAppender {
         pushId,
         lease,
         bytes.array(),
+        /* ofPack= */ false,
         sent -> data.write(lease, sent, GfsLimits.APPEND, this::ended),
         refusal -> {
           if (refusal != null && refusal.why() == Refusal.BUSY) {

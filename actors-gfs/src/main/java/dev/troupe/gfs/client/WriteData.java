@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -36,8 +35,9 @@ final class WriteData {
    * Data that are on their way.
    *
    * @param confirmed whether all replicas have said that they have them
+   * @param early see {@link GfsMessage.Write}
    */
-  record Sent(DataId name, boolean confirmed) {}
+  record Sent(DataId name, boolean confirmed, boolean early) {}
 
   private final GfsClientWorld world;
   private final Calls calls;
@@ -85,15 +85,21 @@ final class WriteData {
    * Brings data to all replicas.
    *
    * @param id a new number, or that of an earlier push of the same bytes which no write has named
+   * @param ofPack whether they go into a pack, which shows that no chunkserver is of 60466c04
    * @param onPushed is told when the write may follow, which may be at once
    * @param onFailure gets why one of the replicas has no room for them; null if it says nothing
    */
   void push(
-      long id, Lease lease, byte[] bytes, Consumer<Sent> onPushed, Consumer<Refused> onFailure) {
+      long id,
+      Lease lease,
+      byte[] bytes,
+      boolean ofPack,
+      Consumer<Sent> onPushed,
+      Consumer<Refused> onFailure) {
     DataId name = new DataId(calls.self().actor(), id);
-    if (cautiousPushes == 0 && WriteRules.goesUnconfirmed(bytes.length)) {
+    if (cautiousPushes == 0 && WriteRules.goesUnconfirmed(calls.self(), bytes.length, ofPack)) {
       send(WriteRules.primaryFirst(lease), null, name, bytes);
-      onPushed.accept(new Sent(name, false));
+      onPushed.accept(new Sent(name, false, ofPack));
       return;
     }
     cautiousPushes = Math.max(0, cautiousPushes - 1);
@@ -144,28 +150,26 @@ final class WriteData {
     if (push.having.size() == push.replicas) {
       pushes.remove(id);
       calls.forget(id);
-      push.onPushed.accept(new Sent(push.name, true));
+      push.onPushed.accept(new Sent(push.name, true, false));
     }
   }
 
   /** Asks the primary to write what was pushed; see {@link GfsMessage.Write}. */
   void write(Lease lease, Sent data, long offset, Consumer<Optional<Answer>> onEnd) {
-    BiFunction<Address, Long, GfsMessage.Write> request =
+    calls.ask(
+        lease.primary(),
         (self, id) ->
-            new GfsMessage.Write(self, id, lease.handle(), lease.version(), data.name(), offset);
-    Consumer<Optional<Answer>> onAnswer =
+            new GfsMessage.Write(
+                self, id, lease.handle(), lease.version(), data.name(), offset, data.early()),
+        // Without a confirmation, silence may mean that the primary is gone.
+        data.confirmed() ? WRITE_TIMES : 1,
         answer -> {
           if (answer.isEmpty()
               || (answer.get() instanceof Refused refused && refused.why() != Refusal.CHUNK_FULL)) {
             cautiousPushes = CAUTIOUS_PUSHES;
           }
           onEnd.accept(answer);
-        };
-    if (data.confirmed()) {
-      calls.ask(lease.primary(), request, WRITE_TIMES, onAnswer);
-    } else { // Only once: without a confirmation, silence may mean that the primary is gone.
-      calls.askBehindData(lease.primary(), request, onAnswer);
-    }
+        });
   }
 
   private record Push(DataId name, int replicas, Set<String> having, Consumer<Sent> onPushed) {}

@@ -40,11 +40,13 @@ final class WriteRules {
   }
 
   /**
-   * Whether a write may follow its data without waiting for the replicas. Larger data wait, so that
-   * a chunkserver without room can hold the client back.
+   * Whether a write may follow its data without waiting for the replicas. Only a client outside the
+   * cluster, which has no port, sends both over one connection, where neither overtakes the other.
+   * The primary of a pack waits for data that were overtaken. Larger data wait, so that a
+   * chunkserver without room can hold the client back.
    */
-  static boolean goesUnconfirmed(int bytes) {
-    return bytes <= GfsLimits.BLOCK;
+  static boolean goesUnconfirmed(Address client, int bytes, boolean ofPack) {
+    return (ofPack || client.port() == 0) && bytes <= GfsLimits.BLOCK;
   }
 
   /** Whether a file goes into a pack. It must also fit into one chunk of the size that it names. */

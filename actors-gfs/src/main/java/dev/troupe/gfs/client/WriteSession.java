@@ -98,6 +98,8 @@ final class WriteSession implements FileWrite {
   /** Whether the caller publishes the draft. */
   private boolean staysDraft;
 
+  private boolean ofPack;
+
   WriteSession(
       GfsClientWorld world,
       Calls calls,
@@ -143,8 +145,13 @@ final class WriteSession implements FileWrite {
     return failure != null;
   }
 
-  /** The master has opened the draft, or a pack. */
-  void opened(Answer answer) {
+  /** Writes into a pack that the master has opened. */
+  void fill(Answer pack) {
+    ofPack = true;
+    opened(pack);
+  }
+
+  private void opened(Answer answer) {
     file = ((GfsMessage.Status) answer).file();
     if (failure != null) {
       dropDraft();
@@ -295,6 +302,7 @@ final class WriteSession implements FileWrite {
           part.pushId,
           lease,
           part.data.bytes(),
+          ofPack,
           sent -> {
             if (now == round) {
               part.sent = sent;

@@ -14,7 +14,7 @@ record WriteSessions(GfsClientWorld world, Calls calls, MasterCalls master, Writ
   /** Takes the answer to {@link GfsMessage.OpenPack}. Such a session is never ended. */
   WriteSession fill(String what, GfsMessage.Answer pack) {
     WriteSession session = create(what, WriteOptions.create());
-    session.opened(pack);
+    session.fill(pack);
     return session;
   }
 

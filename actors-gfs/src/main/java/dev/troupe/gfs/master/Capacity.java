@@ -59,7 +59,10 @@ final class Capacity {
 
   /** Empty if the writer has room, or should wait for it. */
   Optional<Refused> refusal(Turn turn, AskLease ask, FileEntry file) {
-    if (lately() >= file.chunkSize() || !needsRoom(turn, ask, file) || getsRoom(turn, file)) {
+    if (lately() >= file.chunkSize()
+        || file.mayOverdraw()
+        || !needsRoom(turn, ask, file)
+        || getsRoom(turn, file)) {
       return Optional.empty();
     }
     String why = servers.whyNoRoom() + "; the nodes' status names the limit, and who uses the room";

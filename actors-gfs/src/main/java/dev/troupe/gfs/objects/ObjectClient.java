@@ -177,16 +177,26 @@ public final class ObjectClient implements ObjectStore {
   private CompletionStage<StoredObject> publishOrDrop(
       Target target, CompletionStage<FileStatus> written) {
     return written
-        .thenCompose(
-            draft ->
-                publish(
-                    target, draft.fileId(), draft.length(), PackRange.ofDraft(draft).orElse(null)))
+        .thenCompose(draft -> publish(target, draft))
         .whenComplete(
             (object, failure) -> {
               if (failure != null || target.key.isFolder()) {
                 written.thenAccept(this::drop);
               }
             });
+  }
+
+  /** A client of S3 repeats a put that has failed, but not one whose key is said to be missing. */
+  private CompletionStage<StoredObject> publish(Target target, FileStatus draft) {
+    return publish(target, draft.fileId(), draft.length(), PackRange.ofDraft(draft).orElse(null))
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    failure.getCause() instanceof GfsException gone
+                            && gone.why() == Refusal.NOT_FOUND
+                        ? new GfsException(
+                            Refusal.FAILED, target.key.path(), "its bytes were given up meanwhile")
+                        : failure));
   }
 
   /** Does nothing if the draft was published after all. */

@@ -15,9 +15,17 @@ class WriteRulesTest {
   }
 
   @Test
-  void onlyAFewBytesGoUnconfirmed() {
-    assertThat(WriteRules.goesUnconfirmed(GfsLimits.BLOCK)).isTrue();
-    assertThat(WriteRules.goesUnconfirmed(GfsLimits.BLOCK + 1)).isFalse();
+  void onlyAFewBytesFromOutsideTheClusterGoUnconfirmed() {
+    Address outside = new Address("c", "", 0, "client");
+    assertThat(WriteRules.goesUnconfirmed(outside, GfsLimits.BLOCK, false)).isTrue();
+    assertThat(WriteRules.goesUnconfirmed(outside, GfsLimits.BLOCK + 1, false)).isFalse();
+    assertThat(WriteRules.goesUnconfirmed(member("n1"), 1, false)).isFalse();
+  }
+
+  @Test
+  void aMembersFewBytesForAPackGoUnconfirmedToo() {
+    assertThat(WriteRules.goesUnconfirmed(member("n1"), GfsLimits.BLOCK, true)).isTrue();
+    assertThat(WriteRules.goesUnconfirmed(member("n1"), GfsLimits.BLOCK + 1, true)).isFalse();
   }
 
   @Test

@@ -39,7 +39,7 @@ class HeapRoomTest {
   /** Returns how many packed files the master takes. */
   private int fill(HeapRoom room) {
     long pack = state.nextFileId();
-    state = state.after(new GfsEvent.PackOpened(pack, 1 << 20, 3), 1);
+    state = state.after(new GfsEvent.PackOpened(pack, 1 << 20, 3, false), 1);
     state = state.after(new GfsEvent.ChunkAdded(pack, state.nextHandle()), 1);
     for (int count = 0; ; count++) {
       long id = state.nextFileId();

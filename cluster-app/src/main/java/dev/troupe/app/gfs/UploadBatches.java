@@ -5,6 +5,7 @@ import dev.troupe.app.gfs.Upload.Step;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.mapreduce.GfsJobFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -99,9 +101,15 @@ public record UploadBatches(GfsConnection connection, WriteOptions options, Prog
     Gfs gfs = connection.gfs();
     progress.add(bytes.length);
     CompletionStage<FileStatus> written = gfs.writeDraft(path, bytes, options);
-    return new Begun(
-        written,
-        () -> written.thenCompose(draft -> gfs.publishDraft(draft, path, options.overwrite())));
+    Function<FileStatus, CompletionStage<FileStatus>> publish =
+        draft -> gfs.publishDraft(draft, path, options.overwrite());
+    // The draft's pack closes while a command is suspended.
+    Function<Throwable, CompletionStage<FileStatus>> again =
+        failure ->
+            GfsJobFiles.isMissing(failure)
+                ? gfs.writeDraft(path, bytes, options).thenCompose(publish)
+                : CompletableFuture.failedStage(failure);
+    return new Begun(written, () -> written.thenCompose(publish).exceptionallyCompose(again));
   }
 
   /** A file may have more than its size says, as those of /proc do. */

@@ -45,12 +45,6 @@ public interface Network {
     send(to, message);
   }
 
-  /** Sends a message on the path of {@link Bulk}, so that it does not overtake its data. */
-  @InternalApi
-  default void sendBehindBulk(Address to, KryoMessage message) {
-    send(to, message);
-  }
-
   /**
    * Sends a {@link Bulk} message whose bytes are still in a file, and closes them. A data
    * connection without TLS has the operating system send them from its cache.

@@ -88,15 +88,11 @@ class ClusterNetworkTest {
   }
 
   private static String path(String from, Address to, KryoMessage message) {
-    return path(to, () -> node(from).network().send(to, message));
-  }
-
-  private static String path(Address to, Runnable send) {
     TestProbe<Parcel> inbox = inbox(to.node());
     ClusterNode there = node(to.node());
     long lane = there.lane().counters().messagesIn();
     long remoting = there.remotingCounters().messagesIn();
-    send.run();
+    node(from).network().send(to, message);
     inbox.receiveMessage();
     return "lane".repeat((int) (there.lane().counters().messagesIn() - lane))
         + "remoting".repeat((int) (there.remotingCounters().messagesIn() - remoting));
@@ -109,13 +105,6 @@ class ClusterNetworkTest {
     assertThat(path("n1", n2, Parcel.bulk(2))).isEqualTo("lane");
     assertThat(path("n1", n2, new Fenced("a", 1, Parcel.note(3)))).isEqualTo("remoting");
     assertThat(path("n1", n2, new Fenced("a", 1, Parcel.bulk(4)))).isEqualTo("lane");
-  }
-
-  @Test
-  void aMessageBehindBulkTakesTheLaneToo() {
-    Address n2 = node("n2").address(INBOX);
-    assertThat(path(n2, () -> node("n1").network().sendBehindBulk(n2, Parcel.note(1))))
-        .isEqualTo("lane");
   }
 
   @Test

@@ -31,11 +31,6 @@ record MasterRun(Masters.Run run, Network plain, Peers peers) implements Network
   }
 
   @Override
-  public void sendBehindBulk(Address to, KryoMessage message) {
-    run.network().sendBehindBulk(to, message);
-  }
-
-  @Override
   public void whenConfirmed(Runnable action) {
     run.whenConfirmed(action);
   }

@@ -39,11 +39,6 @@ record MemberNetwork(Network requests, Network plain, Supplier<Optional<Address>
   }
 
   @Override
-  public void sendBehindBulk(Address to, KryoMessage message) {
-    requests.sendBehindBulk(to, message);
-  }
-
-  @Override
   public boolean isOnThisMachine(Address process) {
     return plain.isOnThisMachine(process);
   }

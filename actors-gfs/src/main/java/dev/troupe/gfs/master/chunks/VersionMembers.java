@@ -65,6 +65,7 @@ final class VersionMembers {
     candidates.removeIf(
         server -> !server.takesReplicas() || cannotTake(server, failed, turn.nanos()));
     int missing = file.replication() - members.size();
-    return PlacementRules.choose(candidates, racks, missing, file.chunkSize(), random);
+    long room = file.mayOverdraw() ? 0 : file.chunkSize();
+    return PlacementRules.choose(candidates, racks, missing, room, random);
   }
 }

@@ -152,7 +152,9 @@ public final class Versions {
           turn,
           next,
           server.address,
-          id -> new CreateReplica(self, id, chunk.handle(), version, server.life));
+          id ->
+              new CreateReplica(
+                  self, id, chunk.handle(), version, server.life, file.mayOverdraw()));
     }
     return true;
   }

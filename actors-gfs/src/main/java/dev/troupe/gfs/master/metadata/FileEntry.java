@@ -126,6 +126,11 @@ public final class FileEntry {
     return row.isPacked();
   }
 
+  /** Whether its chunk may go to full disks, where only a compaction can free any room. */
+  public boolean mayOverdraw() {
+    return isPack() && isOpen() && names.pack(id()).ofCompaction();
+  }
+
   /** The file whose chunks have the bytes: its pack, or itself. */
   public FileEntry holder() {
     return isPacked() ? names.file(row.packId()) : this;

@@ -20,7 +20,9 @@ final class PackEvents {
       return state.edited(
           edit ->
               PackTable.put(
-                  edit, new PackEntry(pack.id(), false, pack.length(), pack.liveBytes())));
+                  edit,
+                  new PackEntry(
+                      pack.id(), false, pack.ofCompaction(), pack.length(), pack.liveBytes())));
     } else if (event instanceof GfsEvent.PackDropped dropped) {
       return state.edited(edit -> drop(edit, dropped.packId(), millis));
     } else if (event instanceof GfsEvent.FilesMoved moved) {
@@ -35,7 +37,7 @@ final class PackEvents {
     edit.put(
         FileRow.created(id, FileKind.PLAIN, event.size(), event.replication(), millis)
             .inPack(id, 0));
-    PackTable.put(edit, new PackEntry(id, true, 0, 0));
+    PackTable.put(edit, new PackEntry(id, true, event.ofCompaction(), 0, 0));
   }
 
   private static void drop(NamespaceEditor edit, long packId, long millis) {

@@ -69,7 +69,10 @@ public final class PackTable {
   private static void count(NamespaceEditor edit, PackRange range, int bytes) {
     PackEntry pack = edit.names().pack(range.packId());
     int length = Math.max(pack.length(), (int) range.end());
-    put(edit, new PackEntry(pack.id(), pack.open(), length, pack.liveBytes() + bytes));
+    put(
+        edit,
+        new PackEntry(
+            pack.id(), pack.open(), pack.ofCompaction(), length, pack.liveBytes() + bytes));
   }
 
   private static void index(NamespaceEditor edit, long fileId, PackRange range, byte[] value) {

@@ -52,7 +52,7 @@ public final class PackRules {
     }
     FileEntry pack = FileEntry.created(packId, FileKind.PLAIN, null, size, replication, millis);
     return new Decision(
-        List.of(new GfsEvent.PackOpened(packId, size, replication)),
+        List.of(new GfsEvent.PackOpened(packId, size, replication, ask.replication() != 0)),
         new Status(ask.id(), pack.status()));
   }
 

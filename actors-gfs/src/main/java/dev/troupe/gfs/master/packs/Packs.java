@@ -71,7 +71,7 @@ public final class Packs {
       return PackRules.move(state, ask);
     }
     GfsMessage.OpenPack ask = (GfsMessage.OpenPack) request;
-    // Writers leave the last room to compaction, without which no deletion would free any.
+    // Writers leave the last room to compaction, so that it seldom has to overdraw a disk.
     boolean allowed =
         ask.replication() == 0
             ? takesFiles(state)

@@ -194,7 +194,7 @@ class PackRulesTest {
     ask(new MovePacked(CLIENT, 1, pack, first, List.of(moved), List.of(0)));
     ask(new MovePacked(CLIENT, 2, pack, second, List.of(gone, moved, stays), List.of(0, 10, 20)));
     assertThat(names().file(moved).row().range()).isEqualTo(new PackRange(first, 0, 10));
-    assertThat(names().pack(second)).isEqualTo(new PackEntry(second, true, 30, 10));
+    assertThat(names().pack(second)).isEqualTo(new PackEntry(second, true, false, 30, 10));
     assertThat(names().pack(pack).liveBytes()).isZero();
   }
 
@@ -205,7 +205,7 @@ class PackRulesTest {
     List<Checkpoint.Piece> pieces = new ArrayList<>();
     Checkpoint.pieces(turn.state(), 256).forEachRemaining(pieces::add);
     Namespace read = Checkpoint.of(turn.state(), pieces.size()).state(pieces).names();
-    assertThat(read.pack(pack)).isEqualTo(new PackEntry(pack, true, 15, 10));
+    assertThat(read.pack(pack)).isEqualTo(new PackEntry(pack, true, false, 15, 10));
     assertThat(read.file(pack).row()).isEqualTo(names().file(pack).row());
     assertThat(PackTable.files(read, pack))
         .extracting(FileEntry::row)

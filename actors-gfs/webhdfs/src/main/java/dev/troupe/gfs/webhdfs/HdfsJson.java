@@ -108,7 +108,8 @@ final class HdfsJson {
     json.put("isCorrupt", chunk.nodes().isEmpty()).putArray("cachedLocations");
     json.putObject("block")
         .put("blockPoolId", "gfs")
-        .put("blockId", HexFormat.fromHexDigitsToLong(chunk.handle()))
+        // The files of a pack have one handle, and starts below 2^24.
+        .put("blockId", HexFormat.fromHexDigitsToLong(chunk.handle()) ^ (chunk.start() << 39))
         .put("numBytes", chunk.length())
         .put("generationStamp", 0);
     ArrayNode locations = json.putArray("locations");
