@@ -68,7 +68,7 @@ class HangingDiskTest {
             pekko.persistence.journal.plugin = "troupe.journal"
             pekko.persistence.snapshot-store.plugin = "troupe.snapshot-store"
             troupe.journal.dir = "%s"
-            troupe.gfs { replication = 1, heartbeat = 100 ms }
+            troupe.gfs { replication = 1, heartbeat = 100 ms, packs.max-file-size = 0 }
             troupe.gfs.chunkserver { kept-free = 0, disk-timeout = 1 s }
             """
                 .formatted(Files.createDirectory(folder.resolve("journal"))))
