@@ -195,7 +195,11 @@ final class ReplicaDamage {
   }
 
   private boolean isOnOneOf(Predicate<String> servers, long handle) {
-    long highest = 0;
+    return isOnOneOf(servers, handle, 0);
+  }
+
+  private boolean isOnOneOf(Predicate<String> servers, long handle, long leastVersion) {
+    long highest = leastVersion;
     long elsewhere = 0;
     for (String server : world.servers()) {
       FoundReplica replica = FoundReplica.of(world.sim.node(server).files(), handle);
@@ -221,12 +225,14 @@ final class ReplicaDamage {
     RandomGenerator random = world.sim.random();
     victim.crash();
     for (long handle : FoundReplica.handles(victim.files())) {
-      if (isOnOneOf(server -> !server.equals(victim.name()) && hasAllDisks(server), handle)) {
+      // The crash may have left a hole in the log, which hides its version until the replay.
+      FoundReplica atStart = FoundReplica.replayed(victim.files(), handle);
+      long replayed = atStart == null ? 0 : atStart.version();
+      if (isOnOneOf(
+          server -> !server.equals(victim.name()) && hasAllDisks(server), handle, replayed)) {
         world.sim.trace("LOST: the end of " + FoundReplica.log(handle) + " on " + victim.name());
         shortened++;
-        // The crash may have left a hole in the log, which hides its version until the replay.
         long seen = FoundReplica.of(victim.files(), handle).version();
-        long replayed = FoundReplica.replayed(victim.files(), handle).version();
         if (replayed > seen) {
           world.watch.reach(RareCase.VERSION_HIDDEN_BY_A_HOLE);
         }

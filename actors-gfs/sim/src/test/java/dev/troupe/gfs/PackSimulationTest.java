@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,6 +36,13 @@ class PackSimulationTest {
   @MethodSource("seeds")
   void objectsHoldWhateverGoesWrong(long seed) {
     assertThat(new ObjectSimulation("./troupe sim gfs --objects --seed {seed}").run(seed).calls())
+        .isPositive();
+  }
+
+  /** The faults once took the only replica of a version that a hole in its log had hidden. */
+  @Test
+  void theFaultsSpareAReplicaWhoseVersionIsHidden() {
+    assertThat(new GfsSimulation("./troupe sim gfs --seed {seed}").run(84_100_112).calls())
         .isPositive();
   }
 
