@@ -191,11 +191,11 @@ class ChunkServerTest {
     long id = world.nextId();
     DataId data = new DataId("test", id + 1); // The number of the next push.
     world.tell("n1", new GfsMessage.Write(world.client, id, HANDLE, 1, data, 0, true));
-    Duration sent = world.sim.now();
     world.sim.runFor(Duration.ofMillis(20));
     assertThat(world.push(bytes(10), ALL)).isEqualTo(data);
+    Duration pushed = world.sim.now();
     assertThat(world.answer(id)).isEqualTo(new GfsMessage.Written(id, 0));
-    assertThat(world.sim.now().minus(sent)).isLessThan(Duration.ofMillis(100));
+    assertThat(world.sim.now().minus(pushed)).isLessThan(Duration.ofMillis(15));
 
     long other = world.nextId();
     DataId lost = new DataId("test", other);

@@ -11,9 +11,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runs of {@code ./troupe sim gfs} in which small files share chunks. */
 class PackSimulationTest {
@@ -40,10 +41,11 @@ class PackSimulationTest {
   }
 
   /** The faults once took the only replica of a version that a hole in its log had hidden. */
-  @Test
-  void theFaultsSpareAReplicaWhoseVersionIsHidden() {
-    assertThat(new GfsSimulation("./troupe sim gfs --seed {seed}").run(84_100_112).calls())
-        .isPositive();
+  @ParameterizedTest
+  @ValueSource(longs = {84_100_112, 84_100_320})
+  @Tag("slow")
+  void theFaultsSpareAReplicaWhoseVersionIsHidden(long seed) {
+    assertThat(new GfsSimulation("./troupe sim gfs --seed {seed}").run(seed).calls()).isPositive();
   }
 
   @AfterAll
