@@ -133,13 +133,16 @@ final class Primary {
         && world.mutated.get(new World.Mutated(replica.handle, write.data())) == null;
   }
 
-  /** Takes the early writes whose data have come, and those that have waited long enough. */
+  /**
+   * Takes the early writes whose data have come, and those that have waited long enough. The first
+   * data of a client also wait for their connection.
+   */
   void takeEarly() {
     List<Early> all = List.copyOf(early);
     early.clear();
     for (Early one : all) {
       if (lacksData(one.write)
-          && world.now() - one.sinceNanos < world.settings.repeatAfter().toNanos()) {
+          && world.now() - one.sinceNanos < world.settings.secondaryTimeout().toNanos()) {
         early.add(one);
         world.lackData.add(replica.handle);
       } else {
