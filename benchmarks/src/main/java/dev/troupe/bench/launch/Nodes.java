@@ -16,17 +16,17 @@ public interface Nodes {
   /** Starts so many on an empty folder, with options such as --with; returns when they serve. */
   void start(int nodes, String... options) throws IOException, InterruptedException;
 
-  /** Where they write, each in a folder of its own. */
+  /** The folder below which each node has its own. */
   Path folder();
 
-  /** Where a client in this JVM finds them. */
+  /** The addresses for a client in this JVM. */
   KnownCluster cluster() throws IOException;
 
   /** Runs a command of the command line on these nodes, and returns its standard output. */
   String troupe(Duration limit, String command, String... options)
       throws IOException, InterruptedException;
 
-  /** What {@code status --json} tells, also when a lease has lapsed on a busy machine. */
+  /** Returns {@code status --json}, also when a lease has lapsed on a busy machine. */
   JsonNode anyStatus() throws IOException, InterruptedException;
 
   /** All of them, once they are started. */
