@@ -36,6 +36,7 @@ final class Member {
   private final TakenFrames frames;
   private final AdminDesk desk;
   private final Succession succession;
+  private final RoleLines roleLines = new RoleLines();
   private final ElectionTimeouts electionTimeouts;
   private final Compaction compaction;
   private final StorageIdentity identity = new StorageIdentity(this);
@@ -376,7 +377,9 @@ final class Member {
   }
 
   void announce(RoleName role, Optional<String> leader) {
-    boolean news = leader.isPresent() || !isOneOfMany(); // else a thousand lines at once
+    boolean news =
+        roleLines.tells(leader.isPresent(), now())
+            && (leader.isPresent() || !isOneOfMany()); // else a thousand lines at once
     context
         .getLog()
         .atLevel(news ? Level.INFO : Level.DEBUG)

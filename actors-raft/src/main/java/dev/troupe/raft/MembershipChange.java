@@ -71,7 +71,7 @@ final class MembershipChange {
       return;
     }
     Optional<Configuration> next =
-        MembershipRules.next(current, target == null ? current : target, replicator::isCaughtUp);
+        MembershipRules.next(current, target == null ? current : target, replicator::mayVote);
     if (next.isPresent()) {
       append.accept(StorageRules.change(me.state(), next.get(), replicator::storage));
     } else if (me.now() - deadline > 0) {

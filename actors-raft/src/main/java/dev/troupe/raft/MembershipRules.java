@@ -56,7 +56,7 @@ final class MembershipRules {
    * voters come as learners first (thesis 4.2.1), one voter is then added or removed at once (4.1),
    * more by way of a joint configuration (§6).
    *
-   * @param caughtUp a learner has nearly all of the log
+   * @param caughtUp a learner has nearly all of the log, and answers in time
    * @return empty if new voters have still to catch up, or the target is reached
    */
   static Optional<Configuration> next(

@@ -21,6 +21,7 @@ final class Progress {
   private record Sent(long lastIndex, int bytes) {}
 
   final String peer;
+  final Probation probation;
   private final ArrayDeque<Sent> inflight = new ArrayDeque<>();
   private long inflightBytes;
 
@@ -47,6 +48,7 @@ final class Progress {
 
   Progress(String peer, long nextIndex, long now) {
     this.peer = peer;
+    this.probation = new Probation(nextIndex - 1, now);
     this.nextIndex = nextIndex;
     this.lastAck = now;
     this.promptUntil = now;
@@ -81,6 +83,7 @@ final class Progress {
   boolean accepted(long index) {
     boolean news = index > matchIndex;
     matchIndex = Math.max(matchIndex, index);
+    probation.onAccepted(matchIndex);
     while (!inflight.isEmpty() && inflight.peek().lastIndex() <= matchIndex) {
       int taken = inflight.poll().bytes();
       inflightBytes -= taken;

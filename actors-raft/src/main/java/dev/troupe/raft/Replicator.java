@@ -198,7 +198,9 @@ final class Replicator {
   void onHeartbeatDue() {
     indexBeforeTick = tickIndex;
     tickIndex = me.log().lastIndex();
+    long limit = me.settings().electionTimeoutMax().toNanos();
     for (Progress follower : followers.values()) {
+      follower.probation.onHeartbeat(tickIndex, me.now(), limit);
       switch (follower.mode) {
         case PROBE -> follower.probing = false;
         case SNAPSHOT -> follower.transfer.onHeartbeat();
@@ -493,6 +495,12 @@ final class Replicator {
         || (follower != null
             && follower.mode == Progress.Mode.REPLICATE
             && follower.matchIndex >= indexBeforeTick);
+  }
+
+  /** A learner has caught up, and answers in time. */
+  boolean mayVote(String member) {
+    return isCaughtUp(member)
+        && (member.equals(me.self()) || followers.get(member).probation.isPassed());
   }
 
   /** The other voter with most of the log. */

@@ -77,6 +77,49 @@ class RaftMembershipTest {
     }
   }
 
+  /** With one of three voters dead, every write would wait for the fourth. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aLearnerThatStallsAgainAndAgainGetsNoVote_thesis_4_2_1(long seed) {
+    try (RaftWorld world = running(seed, 3, 1)) {
+      String leader = world.properties.lastLeader();
+      SimNode dead = world.sim.node(leader.equals("n1") ? "n2" : "n1");
+      SimNode cold = world.sim.node("n4");
+      dead.crash();
+      int terms = world.properties.terms();
+      Told told = world.change(voters("n1", "n2", "n3", "n4"));
+      for (int stall = 0; stall < 4; stall++) {
+        world.sim.runFor(Duration.ofMillis(300));
+        cold.pause();
+        world.sim.runFor(Duration.ofMillis(1_500));
+        cold.resume();
+      }
+      assertThat(configurationOf(world, leader).learners()).containsKey("n4");
+      awaitDone(world, told);
+      assertThat(world.properties.terms()).isEqualTo(terms);
+      dead.restart();
+      world.finish("a", "b");
+    }
+  }
+
+  @Test
+  void aFrozenLearnerGetsNoVoteThoughItHasTheWholeLog() {
+    try (RaftWorld world = new RaftWorld(1, 3, 1, "")) {
+      world.sim.runFor(Duration.ofSeconds(4));
+      awaitDone(
+          world,
+          world.change(Configuration.of(RaftWorld.named("n1", "n2", "n3"), RaftWorld.named("n4"))));
+      world.sim.runFor(Duration.ofSeconds(2));
+      world.sim.node("n4").pause();
+      world.sim.runFor(Duration.ofSeconds(2));
+      Told told = world.change(voters("n1", "n2", "n3", "n4"));
+      world.sim.runFor(Duration.ofSeconds(5));
+      assertThat(told.reply).isNull();
+      world.sim.node("n4").resume();
+      awaitDone(world, told);
+    }
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void aMajorityOfTheNewGroupIsNeeded_6(long seed) {

@@ -35,6 +35,8 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
  *       {@code lose} drops them. {@code double n1->n2} and {@code reverse n1->n2} double or reverse
  *       them.
  *   <li>{@code settle [n1 n2]} delivers messages until none is left.
+ *   <li>{@code probation n1} lets n1's learners answer its heartbeats, until the next one gives
+ *       them their votes.
  *   <li>{@code keep n1->n2 KIND as old} keeps a copy for a later {@code deliver old}.
  *   <li>{@code crash n1} loses n1's unsynced state and the messages to it, until {@code restart
  *       n1}.
@@ -110,6 +112,7 @@ final class Script implements AutoCloseable {
       case "transfer" -> transfer(rest.get(0), rest.get(2));
       case "deliver" -> deliver(rest);
       case "settle" -> settle(nodesOr(rest), message -> true);
+      case "probation" -> probation(rest.get(0));
       case "lose" -> take(rest);
       case "keep" -> kept.put(rest.get(3), new Kept(to(rest.get(0)), first(rest)));
       case "double" -> link(rest.get(0)).addAll(List.copyOf(link(rest.get(0))));
@@ -271,6 +274,13 @@ final class Script implements AutoCloseable {
       world.hand(old.to(), old.message());
     } else {
       take(words).forEach(message -> world.hand(to(words.get(0)), message));
+    }
+  }
+
+  private void probation(String leader) {
+    for (int round = 0; round < Probation.ROUNDS; round++) {
+      world.hand(leader, RaftNode.Timeout.HEARTBEAT);
+      settle(nodesOr(List.of()), message -> true);
     }
   }
 
