@@ -197,7 +197,6 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <!-- The SFTP port: actors-frangipani has these as optional. -->
     <dependency>

@@ -3,6 +3,7 @@
   <statusListener class="ch.qos.logback.core.status.NopStatusListener" />
   <appender name="FILE" class="ch.qos.logback.core.rolling.RollingFileAppender">
     <file>${troupe.log.folder}/node.log</file>
+    <filter class="dev.troupe.app.node.ConnectionWarnings" />
     <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
       <fileNamePattern>${troupe.log.folder}/node.%i.log</fileNamePattern>
       <minIndex>1</minIndex>

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Gives the controller the members of the first group. Until the store is spread it does so for the
@@ -108,11 +109,12 @@ final class GroupUpkeep {
           .get()
           .whenComplete(
               (reply, failure) -> {
-                LOG.info(
-                    "{} for the group {}: {}",
-                    what,
-                    group,
-                    failure == null ? reply : failure.toString());
+                LOG.atLevel(reply instanceof GroupAdmin.Refused ? Level.DEBUG : Level.INFO)
+                    .log(
+                        "{} for the group {}: {}",
+                        what,
+                        group,
+                        failure == null ? reply : failure.toString());
                 changing.remove(group);
               });
     }

@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import dev.troupe.app.node.http.MembersHttp;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
@@ -20,6 +21,7 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * This node's member of a group in which all nodes with one role vote. It founds or joins the
@@ -86,11 +88,13 @@ public final class RoleGroup implements AutoCloseable {
           .changeMembers(voters.group(), wanted.get(), Map.of(), CHANGE_LIMIT)
           .whenComplete(
               (reply, failure) -> {
-                LOG.info(
-                    "voters {} for the group {}: {}",
-                    wanted.get(),
-                    voters.group(),
-                    failure == null ? reply : failure.toString());
+                // A refused change is asked for again twice a second.
+                LOG.atLevel(reply instanceof GroupAdmin.Refused ? Level.DEBUG : Level.INFO)
+                    .log(
+                        "voters {} for the group {}: {}",
+                        wanted.get(),
+                        voters.group(),
+                        failure == null ? reply : failure.toString());
                 changing.set(false);
               });
     }
