@@ -2,8 +2,10 @@ package dev.troupe.app.aurora;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.node.DeclaredService;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.HugeMethods;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.aurora.AuroraNode;
@@ -14,10 +16,12 @@ import dev.troupe.aurora.session.SqlNode;
 import dev.troupe.aurora.session.SqlSettings;
 import dev.troupe.aurora.volume.VolumeNode;
 import dev.troupe.aurora.volume.VolumeSettings;
+import dev.troupe.aurora.volume.VolumeStatus;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Aurora: segments, the writer or a replica, and two client ports on each node with the role. */
@@ -80,5 +84,19 @@ public final class AuroraService implements DeclaredService {
   @Override
   public Optional<DataHolder> holder(NodeContext here) {
     return Optional.of(VolumeNode.holder(AuroraNode.admin(here.system())));
+  }
+
+  @Override
+  public CompletionStage<Handover> refill(NodeContext here, String node, ClusterView cluster) {
+    return AuroraNode.admin(here.system()).status().thenApply(AuroraService::refill);
+  }
+
+  private static Handover refill(VolumeStatus volume) {
+    long left =
+        volume.groups().stream()
+            .flatMap(group -> group.segments().stream())
+            .filter(segment -> segment.state() != VolumeStatus.SegmentState.COMPLETE)
+            .count();
+    return volume.settled() ? Handover.DONE : Handover.moving(left + " segments to repair");
   }
 }

@@ -33,6 +33,8 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "[SUBCOMMAND]",
     footer = {"", "docs/operate/cluster.md describes the setup."})
 final class InitCommand implements Callable<Integer> {
+  static final int DAYS = 820;
+
   @Spec private CommandSpec spec;
 
   @Parameters(
@@ -80,7 +82,7 @@ final class InitCommand implements Callable<Integer> {
       names = "--days",
       scope = ScopeType.INHERIT,
       paramLabel = "N",
-      defaultValue = "820",
+      defaultValue = "" + DAYS,
       description = "How long the certificates hold (default: ${DEFAULT-VALUE}).")
   private int days;
 
@@ -121,9 +123,6 @@ final class InitCommand implements Callable<Integer> {
       say(
           "When it serves: troupe members add %s %s --config %s"
               .formatted(name, folders.plan().address(host), admin()));
-      say(
-          "Then add to members in the other voters' node.conf: %s.host = \"%s\""
-              .formatted(name, host));
     }
   }
 
@@ -151,9 +150,12 @@ final class InitCommand implements Callable<Integer> {
   }
 
   private void sayHowToStart(String name, String host) {
-    say(
-        "Copy %s to %s, and run there: troupe node --config %s/node.conf"
-            .formatted(top.resolve(name), host, name));
+    say(howToStart(top.resolve(name), host));
+  }
+
+  static String howToStart(Path folder, String host) {
+    return "Copy %s to %s, and run there: troupe node --config %s/node.conf"
+        .formatted(folder, host, folder.getFileName());
   }
 
   private void say(String line) {

@@ -34,17 +34,19 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "members",
     description = {
-      "Lists, adds and removes nodes.",
+      "Lists, adds, replaces and removes nodes.",
       "The list names the absent voters, and says how many more may fail. A local node "
           + "passes each request to the leader."
     },
     synopsisSubcommandLabel = "[SUBCOMMAND]",
     subcommands = {
       MembersCommands.Add.class,
+      ReplaceCommand.class,
       MembersCommands.Remove.class,
       MembersCommands.Transfer.class,
     })
 final class MembersCommand implements Callable<Integer> {
+  private static final Duration USUAL_LIMIT = Duration.ofSeconds(30);
 
   @Spec private CommandSpec spec;
 
@@ -60,15 +62,21 @@ final class MembersCommand implements Callable<Integer> {
       names = "--timeout",
       scope = ScopeType.INHERIT,
       paramLabel = "SECONDS",
-      defaultValue = "30",
       description =
-          "How long a change may take, or a removal may make no progress, 1 to 60 (default: ${DEFAULT-VALUE}).")
-  private int timeoutSeconds;
+          "How long a change may take, or a removal may make no progress, 1 to 60 (default: 30).")
+  private Integer timeoutSeconds;
 
   @Override
   public Integer call() throws Exception {
     ClusterView view = new ClusterView(new StatusClient().ask(options.require()));
-    JsonNode group = group(best(view.nodes())).orElseThrow();
+    return show(group(best(view.nodes())).orElseThrow(), view);
+  }
+
+  KnownCluster cluster() {
+    return options.require();
+  }
+
+  int show(JsonNode group, ClusterView view) throws Exception {
     print(group, view);
     return group.path("leader").isTextual() ? ExitCode.OK : ExitCode.DEGRADED;
   }
@@ -91,10 +99,16 @@ final class MembersCommand implements Callable<Integer> {
   }
 
   private Duration limit() {
-    if (timeoutSeconds < 1 || timeoutSeconds > MembersClient.MOST_LIMIT.toSeconds()) {
+    return givenLimit().orElse(USUAL_LIMIT);
+  }
+
+  Optional<Duration> givenLimit() {
+    if (timeoutSeconds == null) {
+      return Optional.empty();
+    } else if (timeoutSeconds < 1 || timeoutSeconds > MembersClient.MOST_LIMIT.toSeconds()) {
       throw CommandFailure.usage("--timeout must be 1 to 60, not " + timeoutSeconds);
     }
-    return Duration.ofSeconds(timeoutSeconds);
+    return Optional.of(Duration.ofSeconds(timeoutSeconds));
   }
 
   /** The node checks the same once more; asking it step by step gives the progress. */

@@ -2,6 +2,7 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.Problems;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.StatusTable;
 import dev.troupe.app.options.ClusterOptions;
@@ -53,6 +54,7 @@ final class StatusCommand implements Callable<Integer> {
       spec.commandLine().getErr().println(options.cluster().nothingFound());
     } else {
       out.print(StatusTable.of(view));
+      Problems.of(view).forEach(problem -> out.print("\n" + problem + "\n"));
     }
     out.flush();
     return view.exitCode();

@@ -3,8 +3,10 @@ package dev.troupe.app.craq;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.node.DeclaredService;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.craq.CraqNode;
@@ -13,6 +15,7 @@ import dev.troupe.craq.memcached.MemcachedPort;
 import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Chain replication: members of chains and a memcached port on each node that has the role. */
@@ -70,5 +73,17 @@ public final class CraqService implements DeclaredService {
   @Override
   public Optional<DataHolder> holder(NodeContext here) {
     return Optional.of(CraqNode.get(here.system()).holder());
+  }
+
+  @Override
+  public CompletionStage<Handover> refill(NodeContext here, String node, ClusterView cluster) {
+    return CraqNode.get(here.system())
+        .admin()
+        .status()
+        .thenApply(
+            it ->
+                it.settled()
+                    ? Handover.DONE
+                    : Handover.moving(node + " is in " + it.chainsOn(node) + " chains so far"));
   }
 }

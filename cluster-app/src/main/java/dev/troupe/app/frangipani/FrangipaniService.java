@@ -105,6 +105,11 @@ public final class FrangipaniService implements DeclaredService {
     return CompletableFuture.completedFuture(PetalHandover.of(leaving, cluster));
   }
 
+  @Override
+  public CompletionStage<Handover> refill(NodeContext here, String node, ClusterView cluster) {
+    return CompletableFuture.completedFuture(PetalHandover.refill(cluster));
+  }
+
   private record Servers(Roster roster) implements ServerRoster {
     static Servers during(Masters.Run run, NodeContext node) {
       Roster roster = Roster.start(node, NAME);

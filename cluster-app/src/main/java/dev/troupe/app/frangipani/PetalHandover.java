@@ -42,6 +42,21 @@ final class PetalHandover {
         : Handover.DONE;
   }
 
+  static Handover refill(ClusterView cluster) {
+    List<NodeView> servers = PetalRemoval.servers(cluster.nodes());
+    int degraded = PetalRemoval.latestMap(servers).path("degradedPartitions").asInt();
+    long bytes =
+        servers.stream().mapToLong(it -> PetalRemoval.petal(it).path("usedBytes").asLong()).sum();
+    return degraded == 0
+        ? Handover.DONE
+        : Handover.moving(
+            String.format(
+                Locale.ROOT,
+                "%d partitions lack a copy, %.1f MB are stored",
+                degraded,
+                bytes / 1e6));
+  }
+
   /** A partition may take long, so the bytes on the other servers show that it moves. */
   private static Handover progress(
       String node, JsonNode map, List<NodeView> servers, ClusterView cluster) {

@@ -105,6 +105,11 @@ public final class GfsService implements DeclaredService {
         : DeclaredService.super.retire(here, leaving, cluster);
   }
 
+  @Override
+  public CompletionStage<Handover> refill(NodeContext here, String node, ClusterView cluster) {
+    return CompletableFuture.completedFuture(GfsRefill.of(node, cluster));
+  }
+
   /** Fails while no chunkserver is up, since the master would go on retiring the node. */
   @Override
   public CompletionStage<?> keep(NodeContext here, String staying) {

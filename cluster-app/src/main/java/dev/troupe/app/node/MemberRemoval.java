@@ -44,6 +44,11 @@ public final class MemberRemoval {
     this.cluster = cluster;
   }
 
+  /** Replaces members by the same means. */
+  public MemberReplacement replacement() {
+    return new MemberReplacement(system, this, retirement, cluster);
+  }
+
   /** See {@link Retirement#advance}. */
   public CompletionStage<Progress> retire(String member) {
     return cluster.get().thenCompose(now -> retirement.advance(member, now));
@@ -140,7 +145,7 @@ public final class MemberRemoval {
   }
 
   /** An application's own groups keep their members, and the controller moves spread ones. */
-  private boolean followsTheStore(String group) {
+  boolean followsTheStore(String group) {
     return RoleVoters.keep(group)
         || (!group.equals(ClusterView.STORE)
             && StoreNode.ifStarted(system)

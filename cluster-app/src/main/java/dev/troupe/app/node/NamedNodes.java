@@ -44,14 +44,13 @@ final class NamedNodes {
     nonVoters
         .current(cluster)
         .forEach((name, entry) -> named.put(name, new Named(entry.address(), false, true)));
-    settings
-        .members()
-        .values()
-        .forEach(
-            it ->
-                named.put(
-                    it.name(),
-                    new Named(it.address(), it.roles().contains(StoreService.NAME), false)));
+    // The file may list a node that was replaced long ago. The log and the cluster name the others.
+    boolean hasLog =
+        RoleGroup.find(groups, ClusterView.STORE).filter(it -> it.commit() > 0).isPresent();
+    for (var listed : settings.members().values()) {
+      boolean playsStore = listed.roles().contains(StoreService.NAME);
+      named.put(listed.name(), new Named(listed.address(), playsStore, playsStore && hasLog));
+    }
     groups.stream()
         .filter(group -> group.group().equals(ClusterView.STORE))
         .map(group -> settings.addresses().resolve(group.configuration().members()))

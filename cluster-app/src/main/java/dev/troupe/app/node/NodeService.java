@@ -118,6 +118,14 @@ public interface NodeService {
         .orElse(CompletableFuture.completedFuture(Handover.DONE));
   }
 
+  /**
+   * Says how far a node with an empty disk is in getting its copies. Asked as {@link #retire} is.
+   */
+  @InternalApi
+  default CompletionStage<Handover> refill(NodeContext here, String node, ClusterView cluster) {
+    return CompletableFuture.completedFuture(Handover.DONE);
+  }
+
   /** The system's own way to retire a member, which {@link #retire} and {@link #keep} use. */
   @InternalApi
   default Optional<DataHolder> holder(NodeContext here) {

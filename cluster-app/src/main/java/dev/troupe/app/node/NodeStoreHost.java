@@ -23,6 +23,7 @@ record NodeStoreHost(
     ActorSystem<?> system,
     NodeSettings settings,
     StoredMembership membership,
+    FormerVoters former,
     Relocation relocation)
     implements StoreHost {
   private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
@@ -35,6 +36,7 @@ record NodeStoreHost(
         system,
         settings,
         new StoredMembership(settings.name(), settings.data(), settings.joins()),
+        new FormerVoters(settings.data()),
         new Relocation(system, settings));
   }
 
@@ -91,6 +93,7 @@ record NodeStoreHost(
   public void onStatus(RaftStatus member) {
     if (member.group().equals(Shards.FIRST_GROUP)) {
       membership.update(member);
+      former.update(member.configuration());
     }
     relocation.step(member);
   }

@@ -46,6 +46,7 @@ public final class PlayedServices implements NodeServices {
   private final Map<String, NodeService.Running> running = new LinkedHashMap<>();
   private Retirement retirement;
   private Cancellable changes = Cancellable.alreadyCancelled();
+  private Cancellable introductions = Cancellable.alreadyCancelled();
   private Optional<MasterGroup> masterGroup = Optional.empty();
 
   private PlayedServices(ActorSystem<?> system, NodeSettings settings) throws BindException {
@@ -114,6 +115,7 @@ public final class PlayedServices implements NodeServices {
     }
     UserGroup.of(system).allow(node);
     changes = UnfinishedChanges.start(system);
+    introductions = Introductions.start(system);
     if (!Masters.arePinned(system.settings().config(), settings.data())) {
       RoleVoters.MASTERS.noteOthers(settings, Raft.get(system));
     }
@@ -278,6 +280,7 @@ public final class PlayedServices implements NodeServices {
   @Override
   public void close() {
     changes.cancel();
+    introductions.cancel();
     UserGroup.of(system).close();
     List<NodeService.Running> all = new ArrayList<>(running.values());
     Collections.reverse(all);

@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.NodeView;
 import dev.troupe.cluster.voters.Handovers;
 import dev.troupe.cluster.voters.Handovers.Progress;
 import java.util.LinkedHashMap;
@@ -54,6 +55,30 @@ public final class Retirement {
     return handovers(node, cluster).cancel();
   }
 
+  /** Done when a successor's services are ready, and the cluster's data have all their copies. */
+  CompletionStage<dev.troupe.cluster.voters.Handover> refill(String node, ClusterView cluster) {
+    Optional<NodeView> view =
+        cluster.nodes().stream().filter(it -> it.place().name().equals(node)).findFirst();
+    if (view.filter(it -> it.reachable() && it.problems().isEmpty()).isEmpty()) {
+      String why = String.join(", ", view.map(NodeView::problems).orElse(List.of()));
+      return CompletableFuture.completedFuture(
+          Handover.waiting(node + " is not ready: " + why).forLibrary());
+    }
+    Map<String, NodeService> own = new LinkedHashMap<>();
+    services.stream()
+        .filter(service -> view.get().services().has(service.name()))
+        .forEach(service -> own.put(service.name(), service));
+    return new Handovers(
+            List.copyOf(own.keySet()),
+            name ->
+                own.get(name)
+                    .refill(here.orElseThrow(), node, cluster)
+                    .thenApply(Handover::forLibrary),
+            name -> CompletableFuture.completedFuture(null))
+        .advance(Handover.DONE.forLibrary())
+        .thenApply(Progress::summary);
+  }
+
   private Handovers handovers(String node, ClusterView cluster) {
     Map<String, NodeService> own = new LinkedHashMap<>();
     servicesOf(node, cluster).forEach(service -> own.put(service.name(), service));
@@ -82,6 +107,7 @@ public final class Retirement {
   /** The statuses have each member of the store's group, whether it answers or not. */
   private boolean isKnown(String node, ClusterView cluster) {
     return isDescribed(node)
+        || cluster.formerVoters().contains(node)
         || cluster.nodes().stream().anyMatch(it -> it.place().name().equals(node));
   }
 

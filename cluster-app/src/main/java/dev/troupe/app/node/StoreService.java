@@ -138,6 +138,7 @@ public final class StoreService implements DeclaredService {
         status.degrade(
             "the keys fill troupe.kv.max-bytes; delete keys, or raise it or the heap on all nodes");
       }
+      host.former().names().forEach(status.details().putArray(ClusterView.FORMER_VOTERS)::add);
       shards.tell(status.details());
       return CompletableFuture.completedFuture(status);
     }

@@ -80,14 +80,14 @@ final class VoterHandover {
         named(group.path("voters")), named(group.path("outgoing")), new TreeMap<>());
   }
 
-  private static SortedMap<String, String> named(JsonNode members) {
+  static SortedMap<String, String> named(JsonNode members) {
     SortedMap<String, String> all = new TreeMap<>();
     members.properties().forEach(it -> all.put(it.getKey(), it.getValue().asText()));
     return all;
   }
 
   /** Empty if the cluster lacks the group, or has not founded it yet. */
-  private static Optional<JsonNode> latest(String group, ClusterView cluster) {
+  static Optional<JsonNode> latest(String group, ClusterView cluster) {
     return cluster.nodes().stream()
         .map(NodeView::services)
         .map(services -> services.path(group))

@@ -10,7 +10,7 @@
  *       boot, so that neither a recycled pid nor a clock step misleads {@code down}.
  *   <li>{@code masters.founders}, {@code zookeeper.founders}, {@code users.founders} and {@code
  *       store.groups} list the first voters of those groups. {@code store.joined} marks an added
- *       node.
+ *       node, and {@code store.former} lists the voters that have left.
  *   <li>{@code store.revision-N} and {@code zookeeper.longWrites} mark that all members understand
  *       newer commands, or writes of over 1 MiB.
  *   <li>{@code craq.secret}, {@code aurora.secret}, {@code vm.secret} and {@code sftp-keys.secret}

@@ -80,6 +80,14 @@ public final class AdminFile {
     }
   }
 
+  /** Lets later commands ask this host too. */
+  public static void addHost(Path file, String host) throws IOException {
+    String text = TextFiles.read(file);
+    if (!text.contains('"' + host + '"')) {
+      Disk.replace(file, text.stripTrailing() + "\ntroupe.admin.hosts += \"" + host + "\"\n");
+    }
+  }
+
   /** The node that has answered comes first, as some commands try the places in their order. */
   private KnownCluster find() {
     JsonNode status = firstAnswer();

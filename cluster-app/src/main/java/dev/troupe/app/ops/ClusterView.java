@@ -32,6 +32,9 @@ public final class ClusterView {
   /** In a voter's status: the nodes without a vote, by name and address. */
   public static final String NON_VOTERS = "nonVoters";
 
+  /** In the status of a voter's store: the names of those that have left its group. */
+  @InternalApi public static final String FORMER_VOTERS = "formerVoters";
+
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private final List<NodeView> nodes;
@@ -86,6 +89,19 @@ public final class ClusterView {
     SortedSet<String> missing = new TreeSet<>(nonVoters.keySet());
     nodes.stream().filter(NodeView::reachable).forEach(node -> missing.remove(node.place().name()));
     return missing;
+  }
+
+  /** The names that any node remembers to have left the store's group. */
+  @InternalApi
+  public Set<String> formerVoters() {
+    return nodes.stream()
+        .flatMap(node -> node.services().path("store").path(FORMER_VOTERS).valueStream())
+        .map(JsonNode::asText)
+        .collect(Collectors.toSet());
+  }
+
+  List<String> leaderless() {
+    return groups.stream().filter(group -> !isLed(group)).toList();
   }
 
   /** By the node's own word, or by that of the voters. */
@@ -163,9 +179,7 @@ public final class ClusterView {
                       "%s %s (%s)".formatted(node.place().name(), why, node.place().logFile())));
     }
     if (missing.isEmpty()) {
-      groups.stream()
-          .filter(group -> !isLed(group))
-          .forEach(group -> missing.add("nobody says that it leads the group " + group));
+      leaderless().forEach(group -> missing.add("nobody says that it leads the group " + group));
     }
     return missing;
   }

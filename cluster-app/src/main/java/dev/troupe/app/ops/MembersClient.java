@@ -17,10 +17,11 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Asks a node to change who is in the store's group: {@code POST /members} with an object of {@code
- * change} (add, retire, keep, remove or transfer), {@code member}, for add its {@code host} and
- * cluster {@code port}, for remove perhaps {@code force}, and {@code limitMillis}. The answer has
- * voters, outgoing and learners, or an {@code error}; that to retire has {@code mayLeave} and
- * {@code progress}.
+ * change} (add, replace, retire, keep, remove or transfer), {@code member}, for add and replace the
+ * new node's {@code host} and cluster {@code port}, for remove perhaps {@code force}, and {@code
+ * limitMillis}. The answer has voters, outgoing and learners, or an {@code error}; that to retire
+ * has {@code mayLeave} and {@code progress}. Each replace takes one step; repeat it until its
+ * {@code stage} is done, or its {@code state} refused.
  */
 public final class MembersClient {
 
@@ -59,7 +60,8 @@ public final class MembersClient {
     /** How a command ends on an answer that is not done. */
     public CommandFailure failure() {
       String error = json.path("error").asText();
-      if (status == 404 || error.equals("change must be add, remove or transfer")) {
+      if (status == 404
+          || error.matches("change must be add, (retire, keep, )?remove or transfer")) {
         return new CommandFailure(
             ExitCode.FAILED,
             node + " runs an earlier version, which lacks this command; upgrade that node first");
@@ -74,6 +76,12 @@ public final class MembersClient {
   /** The request to add a voter. */
   public static ObjectNode add(String member, String host, int port) {
     return change("add", member).put("host", host).put("port", port);
+  }
+
+  /** The request for the next step in replacing a voter by the node at an address. */
+  @InternalApi
+  public static ObjectNode replace(String member, String host, int port) {
+    return change("replace", member).put("host", host).put("port", port);
   }
 
   /** The request to remove a voter or learner. */

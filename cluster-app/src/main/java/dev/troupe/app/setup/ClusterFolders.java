@@ -4,7 +4,6 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.AdminFile;
 import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.TextFiles;
 import dev.troupe.app.users.Credential;
 import dev.troupe.cluster.PrivateFolder;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,12 +87,12 @@ public record ClusterFolders(Path top, Path authority, Duration life) {
     }
     ClusterPlan.checkHosts(
         Stream.concat(before.voters().values().stream(), Stream.of(host)).toList());
-    String name = nextName(before);
+    String name = nextName(before, Set.of());
     requireNew(top.resolve(name));
     if (votes) {
       ClusterPlan plan = before.withVoter(name, host);
       writeNode(ca, name, host, plan.voterSettings(name, true));
-      Disk.replace(authority.resolve(PLAN), plan.text());
+      replacePlan(plan);
       tellAdministrator(host);
     } else {
       writeNode(ca, name, host, before.nonVoterSettings(name, host));
@@ -122,7 +122,7 @@ public record ClusterFolders(Path top, Path authority, Duration life) {
   }
 
   /** Also refuses folders of another cluster, whose certificates a renewal would destroy. */
-  private Authority readAuthority() throws IOException {
+  Authority readAuthority() throws IOException {
     if (Files.notExists(authority.resolve(CA_KEY))) {
       throw CommandFailure.usage(
           authority
@@ -154,9 +154,19 @@ public record ClusterFolders(Path top, Path authority, Duration life) {
     }
   }
 
-  private String nextName(ClusterPlan plan) throws IOException {
+  boolean isTaken(String holder) throws IOException {
+    return holders().contains(holder)
+        || Files.exists(top.resolve(holder), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  void replacePlan(ClusterPlan plan) throws IOException {
+    Disk.replace(authority.resolve(PLAN), plan.text());
+  }
+
+  String nextName(ClusterPlan plan, Set<String> others) throws IOException {
     int last =
-        Stream.concat(holders().stream(), plan.voters().keySet().stream())
+        Stream.of(holders(), plan.voters().keySet(), others)
+            .flatMap(Collection::stream)
             .filter(name -> name.matches("n[0-9]{1,9}"))
             .mapToInt(name -> Integer.parseInt(name.substring(1)))
             .max()
@@ -167,13 +177,11 @@ public record ClusterFolders(Path top, Path authority, Duration life) {
   private void tellAdministrator(String host) throws IOException {
     Path file = top.resolve(ADMIN).resolve(AdminFile.NAME);
     if (Files.exists(file)) {
-      Disk.replace(
-          file,
-          TextFiles.read(file).stripTrailing() + "\ntroupe.admin.hosts += \"" + host + "\"\n");
+      AdminFile.addHost(file, host);
     }
   }
 
-  private void writeNode(Authority ca, String name, String host, String settings)
+  void writeNode(Authority ca, String name, String host, String settings)
       throws IOException, GeneralSecurityException {
     Path folder = writeIdentity(ca, name, Optional.of(host));
     write(folder, SEED, Files.readString(authority.resolve(SEED)));

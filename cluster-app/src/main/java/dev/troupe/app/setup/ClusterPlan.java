@@ -123,7 +123,11 @@ public record ClusterPlan(
   ClusterPlan withVoter(String name, String host) {
     SortedMap<String, String> more = new TreeMap<>(voters);
     more.put(name, host);
-    return new ClusterPlan(more, with, basePort, data);
+    return withVoters(more);
+  }
+
+  ClusterPlan withVoters(SortedMap<String, String> hosts) {
+    return new ClusterPlan(hosts, with, basePort, data);
   }
 
   /** A node's host and cluster port. */

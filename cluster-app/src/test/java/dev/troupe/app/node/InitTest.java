@@ -10,6 +10,8 @@ import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.NodeTls;
+import dev.troupe.app.setup.ClusterFolders;
+import dev.troupe.app.setup.Successors;
 import dev.troupe.net.tls.Credentials;
 import dev.troupe.net.tls.PemFiles;
 import java.io.IOException;
@@ -21,6 +23,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +94,29 @@ class InitTest {
                   assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                       .endsWith("------"));
     }
+  }
+
+  @Test
+  void aSuccessorsFolderIsWrittenOnceAndAWrongHostLeavesNoTrace() throws Exception {
+    init(0, "192.0.2.1 192.0.2.2 192.0.2.3");
+    ClusterFolders folders = new ClusterFolders(top, top.resolve("authority"), Duration.ofDays(9));
+    SortedMap<String, String> voters = new TreeMap<>(folders.plan().voters());
+    assertThat(new Successors(folders, "n1", "192.0.2.99").folder(voters)).hasFileName("n4");
+    Successors right = new Successors(folders, "n1", "192.0.2.5");
+    assertThat(right.folder(voters)).hasFileName("n5").isEqualTo(right.folder(voters));
+    assertThat(node("n5").members()).containsOnlyKeys("n2", "n3", "n5");
+    assertThat(node("n5").joins()).isTrue();
+    checked("n5", "n5", "n2");
+    voters.put("n5", "192.0.2.5");
+    voters.remove("n1");
+    right.finish(voters);
+    assertThat(folders.plan().voters()).isEqualTo(voters);
+
+    assertThat(new Successors(folders, "n2", "192.0.2.2").folder(voters)).hasFileName("n2_2");
+    assertThat(node("n2_2").name()).isEqualTo("n2");
+    init(0, "renew");
+    checked("n2", "n2", "n3");
+    checked("n2_2", "n2_2", "n3");
   }
 
   @Test

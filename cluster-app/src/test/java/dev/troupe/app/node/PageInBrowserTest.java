@@ -54,6 +54,19 @@ class PageInBrowserTest {
       """;
 
   private static final String ODD = "<img src=x onerror=alert(1)> 50% a+b&path=#?\"'";
+
+  /** Finds the words of the table of nodes that lie on two lines. */
+  private static final String BROKEN_WORDS =
+      """
+      [...document.querySelector('table').querySelectorAll('td, td *')]
+        .flatMap(it => [...it.childNodes]).filter(it => it.nodeType === Node.TEXT_NODE)
+        .flatMap(text => [...text.data.matchAll(/\\S+/g)].filter(word => {
+          const range = new Range();
+          range.setStart(text, word.index);
+          range.setEnd(text, word.index + word[0].length);
+          return range.getClientRects().length > 1;
+        }).map(word => word[0]))""";
+
   private static final int CHUNK = 64 << 10;
   private static final Path SCREENSHOTS = Path.of("target", "page");
 
@@ -106,6 +119,8 @@ class PageInBrowserTest {
     BuildInfo build = BuildInfo.current();
     browser.awaitText(build.commit().orElse("unknown"), "format " + build.format().orElseThrow());
     check("cluster");
+    browser.resize(1400, 900);
+    assertThat(browser.eval(BROKEN_WORDS)).isEmpty();
     browser.follow("w1");
     browser.awaitText("served by w1", "all is well");
     browser.follow("Jobs");

@@ -128,6 +128,11 @@ public final class MembersHttp {
     }
     return switch (wish.path("change").asText()) {
       case "add" -> add(name(wish), address(wish), limit);
+      case "replace" ->
+          removal
+              .replacement()
+              .advance(name(wish), address(wish))
+              .thenApply(progress -> json(StatusCodes.OK, progress));
       case "retire" -> retire(name(wish));
       case "keep" -> keep(name(wish));
       case "remove" -> remove(name(wish), wish.path("force").asBoolean(), limit);
@@ -136,7 +141,7 @@ public final class MembersHttp {
               .thenApply(MembersHttp::response);
       default ->
           throw new IllegalArgumentException(
-              "change must be add, retire, keep, remove or transfer");
+              "change must be add, replace, retire, keep, remove or transfer");
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.app.node.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.Member;
@@ -17,6 +18,7 @@ import dev.troupe.app.node.StatusExchange;
 import dev.troupe.app.node.StoreService;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Ports;
+import dev.troupe.app.ops.Problems;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.cluster.PortBinding;
 import dev.troupe.net.http.HttpPort;
@@ -106,13 +108,19 @@ public final class NodeHttp {
             node.settings().votes());
     String name = node.settings().name();
     Panel.Data nodes =
-        query -> node.status().thenCompose(others::all).thenApply(all -> all.put("self", name));
+        query -> node.status().thenCompose(others::all).thenApply(all -> forPage(all, name));
     Panel cluster = new Panel("cluster", "Cluster", PageRoutes.class, Map.of("nodes", nodes));
     SettingsReader settings = new SettingsReader(node.system().settings().config());
     Map<String, String> roles =
         services instanceof PlayedServices played ? played.rolesOfPanels() : Map.of();
     this.pageRoutes =
         PageRoutes.of(name, settings, cluster, services.panels()).route(node.system(), roles);
+  }
+
+  private static JsonNode forPage(ObjectNode nodes, String self) {
+    List<String> problems = Problems.of(ClusterView.ofNodes(nodes));
+    problems.forEach(nodes.putArray("problems")::add);
+    return nodes.put("self", self);
   }
 
   public static NodeHttp start(NodeSystem node, NodeServices services, ClusterUsers users)

@@ -1,7 +1,7 @@
 // The tab Cluster: what GET /nodes says.
 
 import {
-  h, badge, bytes, count, heading, meter, name, note, notice, number, section, separated, table, tiles,
+  h, badge, bytes, code, count, heading, meter, name, note, notice, number, section, separated, table, tiles,
 } from '../view.js';
 
 const MOST_NODES = 100;
@@ -12,11 +12,10 @@ const sum = (all, value) => all.reduce((total, it) => total + (value(it) ?? 0), 
 const answers = node => node.reachable !== false;
 const services = node => Object.entries(node.services ?? {});
 
-function problems(node) {
-  if (!answers(node)) return [`${node.name} does not answer.`];
-  return services(node).filter(([, it]) => !it.ready || it.damage)
-    .map(([service, it]) => `${node.name}, ${service}: ${it.problem ?? it.damage}`);
-}
+const ails = node => !answers(node) || services(node).some(([, it]) => !it.ready || it.damage);
+
+/** The node's sentences have their commands between backticks. */
+const advice = problem => problem.split('`').map((part, i) => (i % 2 ? code(part) : part));
 
 /** By group. A deposed leader may not know it yet, so the highest term counts. */
 function leaders(nodes) {
@@ -71,8 +70,8 @@ function disk(node, { folder, totalBytes, freeBytes, systems }) {
 }
 
 function build({ commit, date, format } = {}) {
-  return [commit ?? 'unknown',
-    [date, format && `format ${format}`].filter(Boolean).map(it => h('small', { class: 'detail' }, it))].flat();
+  return h('span', { class: 'build' }, commit ?? 'unknown',
+    [date, format && `format ${format}`].filter(Boolean).map(it => h('small', { class: 'detail' }, it)));
 }
 
 function row(node, here) {
@@ -81,7 +80,7 @@ function row(node, here) {
     && Number(location.port) === here.ports.http;
   const tone = it => (it.ready ? (it.damage ? 'warn' : '') : 'bad');
   const state = !answers(node) ? badge('no answer', 'bad')
-    : problems(node).length > 0 ? badge('has a problem', 'warn') : badge('ready', 'good');
+    : ails(node) ? badge('has a problem', 'warn') : badge('ready', 'good');
   return [
     [h('b', {}, near ? h('a', { href: `//${location.hostname}:${Number(node.ports.http)}/` }, node.name) : node.name),
       h('small', { class: 'detail host' }, separated([node.host, node.votes === false && 'no vote'].filter(Boolean), ', '))],
@@ -94,10 +93,9 @@ function row(node, here) {
 }
 
 export default async function (query, read) {
-  const { self, nodes } = await read('nodes');
+  const { self, nodes, problems } = await read('nodes');
   const here = nodes.find(node => node.name === self);
-  const wrong = nodes.flatMap(problems);
-  const rank = node => (problems(node).length > 0 ? 0 : node.votes ? 1 : 2);
+  const rank = node => (ails(node) ? 0 : node.votes ? 1 : 2);
   const shown = new Set(nodes.toSorted((a, b) => rank(a) - rank(b)).slice(0, MOST_NODES));
   const groups = leaders(nodes);
   const disks = nodes.filter(node => shown.has(node)).flatMap(node => (node.disks ?? []).map(it => disk(node, it)));
@@ -105,9 +103,10 @@ export default async function (query, read) {
     title: 'Cluster',
     every: Math.max(2000, 20 * nodes.length), // every node is asked each time
     body: [
-      heading('Cluster', wrong.length > 0 ? badge(count(wrong.length, 'problem'), 'warn') : badge('all is well', 'good')),
-      wrong.length > 0 && notice('warn', separated(wrong.slice(0, MOST_PROBLEMS), '\n'),
-        wrong.length > MOST_PROBLEMS && '\n…'),
+      heading('Cluster',
+        problems.length > 0 ? badge(count(problems.length, 'problem'), 'warn') : badge('all is well', 'good')),
+      problems.length > 0 && notice('warn', separated(problems.slice(0, MOST_PROBLEMS).map(advice), '\n'),
+        problems.length > MOST_PROBLEMS && '\n…'),
       summary(nodes),
       section('Nodes',
         table(['Node', 'State', 'Services', 'Room for GFS', 'Room for Frangipani', 'Build'],
