@@ -7,9 +7,16 @@ import dev.troupe.raft.RaftMessage.VoteReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** Leader election (§5.2, §5.4.1), as pure functions of the durable state. */
 final class ElectionRules {
+
+  /** Election timeouts of silence, after which a leader takes a voter for dead. */
+  private static final int DEAD_AFTER = 5;
+
+  /** Election timeouts that a leader without a possible successor waits for a majority. */
+  private static final int PATIENCE = 3;
 
   private ElectionRules() {}
 
@@ -69,5 +76,19 @@ final class ElectionRules {
   static boolean isUpToDate(RaftLog log, RequestVote ask) {
     return ask.lastLogTerm() > log.lastTerm()
         || (ask.lastLogTerm() == log.lastTerm() && ask.lastLogIndex() >= log.lastIndex());
+  }
+
+  /**
+   * How long a leader goes on without hearing a majority (thesis 6.2). It steps down to make way
+   * for another. Where the others are too few to elect one, as with a dead voter among three, that
+   * would only add an election to a follower's pause.
+   *
+   * @param silence of another voter, in the unit of the timeout
+   */
+  static long patience(
+      String self, Configuration members, ToLongFunction<String> silence, long timeout) {
+    boolean othersMayElect =
+        members.isQuorum(it -> !it.equals(self) && silence.applyAsLong(it) / DEAD_AFTER < timeout);
+    return othersMayElect ? timeout : PATIENCE * timeout;
   }
 }

@@ -469,10 +469,16 @@ final class Replicator {
     return counts(member) ? followers.get(member).ackedRound : 0;
   }
 
-  /** A quorum, ourselves included, has answered within an election timeout. */
+  /** A quorum, ourselves included, has answered within {@link ElectionRules#patience}. */
   boolean hearsMajority() {
-    long limit = me.settings().electionTimeoutMax().toNanos();
-    return isQuorum(follower -> me.now() - follower.lastAck < limit);
+    long now = me.now();
+    long limit =
+        ElectionRules.patience(
+            me.self(),
+            me.configuration(),
+            voter -> now - followers.get(voter).lastAck,
+            me.settings().electionTimeoutMax().toNanos());
+    return isQuorum(follower -> now - follower.lastAck < limit);
   }
 
   private boolean isQuorum(Predicate<Progress> holds) {

@@ -102,6 +102,29 @@ class RaftMembershipTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void besideADeadVoterAFollowersPauseCostsNoElection_thesis_6_2(long seed) {
+    try (RaftWorld world = running(seed, 3, 0)) {
+      String leader = world.properties.lastLeader();
+      List<SimNode> others =
+          world.sim.nodes().stream().filter(it -> !it.name().equals(leader)).toList();
+      others.get(0).crash();
+      world.sim.runFor(Duration.ofSeconds(6));
+      int terms = world.properties.terms();
+      for (int seconds : List.of(2, 4)) {
+        assertThat(world.properties.terms()).isEqualTo(terms);
+        others.get(1).pause();
+        world.sim.runFor(Duration.ofSeconds(seconds));
+        others.get(1).resume();
+        world.sim.runFor(Duration.ofSeconds(4));
+      }
+      assertThat(world.properties.terms()).as("after a long silence").isGreaterThan(terms);
+      others.get(0).restart();
+      world.finish("a", "b");
+    }
+  }
+
   @Test
   void aFrozenLearnerGetsNoVoteThoughItHasTheWholeLog() {
     try (RaftWorld world = new RaftWorld(1, 3, 1, "")) {
