@@ -14,6 +14,7 @@ public final class GfsException extends RuntimeException {
   private final Refusal why;
   private final String path;
   private final boolean chunkLost;
+  private final boolean denied;
 
   /**
    * @param why the kind of refusal
@@ -21,19 +22,45 @@ public final class GfsException extends RuntimeException {
    * @param text the reason, for people; the message names the path too
    */
   public GfsException(Refusal why, String path, String text) {
-    this(why, path, text, false);
+    this(new Parts(why, path, message(path, text), false, false));
   }
 
-  private GfsException(Refusal why, String path, String text, boolean chunkLost) {
-    super(message(path, text));
-    this.chunkLost = chunkLost;
-    this.why = why;
-    this.path = path;
+  /** A failure as it travels to another process. */
+  @InternalApi
+  public record Parts(
+      Refusal why, String path, String message, boolean chunkLost, boolean denied) {}
+
+  @InternalApi
+  public GfsException(Parts parts) {
+    super(parts.message());
+    this.why = parts.why();
+    this.path = parts.path();
+    this.chunkLost = parts.chunkLost();
+    this.denied = parts.denied();
+  }
+
+  @InternalApi
+  public Parts parts() {
+    return new Parts(why, path, getMessage(), chunkLost, denied);
   }
 
   @InternalApi
   public static GfsException ofLostChunk(String path, String text) {
-    return new GfsException(Refusal.FAILED, path, text, true);
+    return new GfsException(new Parts(Refusal.FAILED, path, message(path, text), true, false));
+  }
+
+  /** A user lacks the right. */
+  @InternalApi
+  public static GfsException ofDenial(String path, String text) {
+    return new GfsException(new Parts(Refusal.BAD_REQUEST, path, message(path, text), false, true));
+  }
+
+  /** Whether this failure, or one of its causes, is {@link #ofDenial a denial}. */
+  @InternalApi
+  public static boolean isDenial(Throwable failure) {
+    return failure instanceof GfsException refused
+        ? refused.denied
+        : failure != null && isDenial(failure.getCause());
   }
 
   /** It neither fills a terminal nor gives it orders, whatever the path is. */

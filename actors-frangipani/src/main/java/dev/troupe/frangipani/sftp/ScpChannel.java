@@ -27,10 +27,12 @@ final class ScpChannel extends AbstractCommandSupport {
 
   private final ScpRequest request;
   private final FrangipaniFileSystem files;
+  private final Path home;
   private final boolean syncs;
 
-  ScpChannel(ScpRequest request, FrangipaniFileSystem files, boolean syncs) {
+  ScpChannel(ScpRequest request, FrangipaniFileSystem files, Path home, boolean syncs) {
     super("scp", null);
+    this.home = home;
     this.request = request;
     this.files = files;
     this.syncs = syncs;
@@ -55,7 +57,7 @@ final class ScpChannel extends AbstractCommandSupport {
   }
 
   private void receive() throws IOException {
-    Volume volume = new Volume(files.client(), syncs);
+    Volume volume = new Volume(files.client(), home, syncs);
     OpenFile witness = volume.witness();
     try {
       Transfer transfer = new Transfer(syncs ? () -> volume.syncSince(witness) : () -> {});
@@ -103,7 +105,7 @@ final class ScpChannel extends AbstractCommandSupport {
           getInputStream(),
           getOutputStream(),
           files,
-          new ScpFiles(afterUpload, request.has('p')),
+          new ScpFiles(home, afterUpload, request.has('p')),
           null);
     }
 

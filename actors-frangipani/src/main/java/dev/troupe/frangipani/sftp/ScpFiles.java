@@ -27,10 +27,12 @@ import org.apache.sshd.sftp.common.SftpHelper;
 
 /** How the old protocol of scp opens files. */
 final class ScpFiles extends DefaultScpFileOpener {
+  private final Path home;
   private final Runnable afterUpload;
   private final boolean sendsTimes;
 
-  ScpFiles(Runnable afterUpload, boolean sendsTimes) {
+  ScpFiles(Path home, Runnable afterUpload, boolean sendsTimes) {
+    this.home = home;
     this.afterUpload = afterUpload;
     this.sendsTimes = sendsTimes;
   }
@@ -48,7 +50,7 @@ final class ScpFiles extends DefaultScpFileOpener {
    */
   @Override
   public Path resolveLocalPath(Session session, FileSystem files, String name) throws IOException {
-    Path path = files.getPath(Volume.absolute(name));
+    Path path = files.getPath(Volume.absolute(home, name));
     try {
       files.provider().checkAccess(name.endsWith("/") ? path.resolve(".") : path);
     } catch (NoSuchFileException e) {

@@ -19,7 +19,7 @@ record ScpRequest(String flags, String path) {
 
   /** The client expects a shell to read the path. */
   private static String unquoted(String path) {
-    return QUOTED.matcher(path.replaceFirst("^~(/|$)", "/")).replaceAll("$1$2$3");
+    return QUOTED.matcher(path.replaceFirst("^~(/|$)", "./")).replaceAll("$1$2$3");
   }
 
   boolean has(char flag) {

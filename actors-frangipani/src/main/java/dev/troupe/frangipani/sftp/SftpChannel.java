@@ -190,12 +190,12 @@ final class SftpChannel extends SharedSubsystem {
 
   @Override
   protected void doRemoveFile(int id, String path) throws IOException {
-    delete(Volume.absolute(path), false);
+    delete(volume.absolute(path), false);
   }
 
   @Override
   protected void doRemoveDirectory(int id, String path) throws IOException {
-    delete(Volume.absolute(path), true);
+    delete(volume.absolute(path), true);
   }
 
   private void delete(String path, boolean directory) throws SftpException {
@@ -209,15 +209,15 @@ final class SftpChannel extends SharedSubsystem {
   @Override
   protected void doRename(int id, String from, String to, int flags) {
     boolean replaces = (flags & SSH_FXP_RENAME_OVERWRITE) != 0;
-    volume.change(files -> files.rename(Volume.absolute(from), Volume.absolute(to), replaces));
+    volume.change(files -> files.rename(volume.absolute(from), volume.absolute(to), replaces));
   }
 
   @Override
   protected void createLink(int id, String target, String link, boolean symbolic) {
-    String path = Volume.absolute(link);
+    String path = volume.absolute(link);
     volume.change(
         files ->
-            symbolic ? files.symlink(path, target) : files.link(path, Volume.absolute(target)));
+            symbolic ? files.symlink(path, target) : files.link(path, volume.absolute(target)));
   }
 
   @Override
@@ -272,7 +272,7 @@ final class SftpChannel extends SharedSubsystem {
     send(reply);
   }
 
-  private static String path(Buffer request) {
-    return Volume.absolute(request.getString());
+  private String path(Buffer request) {
+    return volume.absolute(request.getString());
   }
 }

@@ -126,7 +126,9 @@ final class SshService extends SshServer {
                     channel,
                     this,
                     new Volume(
-                        mount.createFileSystem(channel.getSession()).client(), settings.sync()));
+                        mount.createFileSystem(channel.getSession()).client(),
+                        mount.getUserHomeDir(channel.getSession()),
+                        settings.sync()));
               }
             }));
     setCommandFactory(
@@ -135,7 +137,10 @@ final class SshService extends SshServer {
                 .<Command>map(
                     request ->
                         new ScpChannel(
-                            request, mount.createFileSystem(channel.getSession()), settings.sync()))
+                            request,
+                            mount.createFileSystem(channel.getSession()),
+                            mount.getUserHomeDir(channel.getSession()),
+                            settings.sync()))
                 .orElseGet(() -> new Refusal(line)));
     setShellFactory(channel -> new Refusal(""));
   }

@@ -5,6 +5,7 @@ import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.OpenFile;
+import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -18,17 +19,23 @@ final class Volume {
   private static final Logger LOG = LoggerFactory.getLogger(Volume.class);
 
   private final FrangipaniClient client;
+  private final Path home;
   private final boolean syncs;
   private boolean unsynced;
 
-  Volume(FrangipaniClient client, boolean syncs) {
+  Volume(FrangipaniClient client, Path home, boolean syncs) {
+    this.home = home;
     this.client = client;
     this.syncs = syncs;
   }
 
-  /** Every user's home is the root. */
-  static String absolute(String path) {
-    return path.startsWith("/") ? path : "/" + path;
+  String absolute(String path) {
+    return absolute(home, path);
+  }
+
+  /** Keeps a slash at the end, which a {@link Path} would drop. */
+  static String absolute(Path home, String path) {
+    return path.startsWith("/") ? path : (home.getParent() == null ? "/" : home + "/") + path;
   }
 
   <T> T call(Function<FrangipaniClient, CompletionStage<T>> call) {

@@ -11,6 +11,7 @@ import dev.troupe.net.users.User;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +115,19 @@ class SftpUsersTest {
         port.users.bySshKey("anybody", KeyUtils.getFingerPrint(key.getPublic())).orElseThrow();
     denied(
         () -> files.confinedTo(user).client().await(it -> it.link("/home/ann/hard", "/public/f")));
+  }
+
+  @Test
+  void aSessionBeginsInTheUsersFolderWhichIsMadeForIt() throws IOException {
+    SftpClient sftp = loginWith(PUBLIC, Right.parse("frangipani:/teams/red/ann", true));
+    assertThat(sftp.canonicalPath(".")).isEqualTo("/teams/red/ann");
+    sftp.mkdir("notes");
+    ScpClient scp = ScpClientCreator.instance().createScpClient(sftp.getSession());
+    scp.upload(new byte[3], "~/notes/a", PosixFilePermissions.fromString("rw-------"), null);
+    assertThat(files.getPath("/teams/red/ann/notes/a")).hasSize(3);
+    assertThat(loginWith(PUBLIC).canonicalPath(".")).isEqualTo("/public");
+    assertThat(loginWith(Right.parse("frangipani:/missing", false)).canonicalPath("."))
+        .isEqualTo("/");
   }
 
   @Test

@@ -30,6 +30,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.DeletedObject;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
 @Tag("slow")
@@ -110,6 +111,29 @@ class S3UsersTest {
         .map(DeletedObject::key)
         .containsExactly("ann/a");
     assertThat(ports.keys()).containsExactly("anna/secret");
+  }
+
+  /** As pyarrow does before it writes. */
+  @Test
+  void aUserMakesTheBucketAndTheFoldersOnTheWay() {
+    ports.users(ADMIN, User.of("eve", "eve's", Right.parse("gfs:/teams/red/eve", true)));
+    S3Client eve = ports.client(ports.endpoint(), "eve's");
+    eve.createBucket(it -> it.bucket("teams"));
+    eve.putObject(it -> it.bucket("teams").key("red/"), RequestBody.empty());
+    eve.putObject(it -> it.bucket("teams").key("red/eve/"), RequestBody.empty());
+    assertRefused("NoSuchKey", () -> eve.getObject(it -> it.bucket("teams").key("red/eve/none")));
+    assertThatThrownBy(() -> eve.headObject(it -> it.bucket("teams").key("red/")))
+        .as("the folder above gets no marker")
+        .isInstanceOf(NoSuchKeyException.class);
+    for (String key : List.of("blue/", "red", "red/eva/")) {
+      assertRefused(
+          DENIED, () -> eve.putObject(it -> it.bucket("teams").key(key), RequestBody.empty()));
+    }
+    assertRefused(
+        DENIED,
+        () -> eve.putObject(it -> it.bucket("teams").key("red/"), RequestBody.fromString("x")));
+    assertRefused(DENIED, () -> eve.deleteObject(it -> it.bucket("teams").key("red/")));
+    assertRefused(DENIED, () -> eve.createBucket(it -> it.bucket("others")));
   }
 
   @Test

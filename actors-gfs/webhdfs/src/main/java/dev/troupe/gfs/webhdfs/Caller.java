@@ -1,5 +1,7 @@
 package dev.troupe.gfs.webhdfs;
 
+import dev.troupe.gfs.rights.PathRights;
+import dev.troupe.gfs.rights.UserRights;
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import dev.troupe.net.users.Login;
 import java.util.Optional;
@@ -42,7 +44,7 @@ record Caller(Request request, Optional<Login> user, BooleanSupplier admitted) {
   }
 
   boolean mayWrite(String path) {
-    return user.stream().allMatch(it -> it.mayWrite(SYSTEM, path));
+    return user.stream().allMatch(it -> new UserRights(it).allows(PathRights.Use.WRITE, path));
   }
 
   /** The trash of a user who may not write at home is in the folder of the user's right. */

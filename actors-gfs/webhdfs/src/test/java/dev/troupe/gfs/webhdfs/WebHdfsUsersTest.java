@@ -95,6 +95,15 @@ class WebHdfsUsersTest {
   }
 
   @Test
+  void onlyAnAdministratorWritesWhereJobsHaveTheirCode() throws IOException {
+    Users.get(nodes.system())
+        .update(List.of(ROOT, User.of("ann", "anns", Right.parse("gfs", true))));
+    String request = "PUT /.mapreduce/sort-1?op=MKDIRS";
+    assertThat(Wire.ask(port, request, AS_ANN).status()).isEqualTo(403);
+    assertThat(Wire.ask(port, request, "Authorization: Bearer roots").status()).isEqualTo(200);
+  }
+
+  @Test
   void aStrangerIsRefused() throws IOException {
     String list = "GET /?op=LISTSTATUS&user.name=root";
     assertThat(Wire.ask(port, list).status()).isEqualTo(401);

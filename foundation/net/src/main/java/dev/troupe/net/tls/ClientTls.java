@@ -47,14 +47,7 @@ public final class ClientTls {
     if (server.isPresent()) {
       trusted.add(Certificates.in(server.get(), BadTlsFile.Part.CERTIFICATE).get(0));
     }
-    TrustManager trust = PeerTrust.path(trusted);
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, new TrustManager[] {trust}, null);
-      return new ClientTls(context.getSocketFactory(), false);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has TLS", e);
-    }
+    return new ClientTls(context(trusted).getSocketFactory(), false);
   }
 
   /** For a port that demands a certificate of the files' authorities, and shows one. */
@@ -62,6 +55,22 @@ public final class ClientTls {
   public static SSLContext mutual(PemFiles files) throws BadTlsFile {
     Credentials own = Credentials.checked(files);
     return RenewedContext.context(own, new TrustManager[] {PeerTrust.path(own.authorities())});
+  }
+
+  /** For a port with a certificate of these authorities, to which the client shows none. */
+  @InternalApi
+  public static SSLContext anonymous(Path ca) throws BadTlsFile {
+    return context(Certificates.in(ca, BadTlsFile.Part.CA));
+  }
+
+  private static SSLContext context(List<X509Certificate> trusted) {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {PeerTrust.path(trusted)}, null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java has TLS", e);
+    }
   }
 
   /** Trusts whom the context does, if the certificate names the host. */

@@ -1,5 +1,7 @@
 package dev.troupe.net.users;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Predicate;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -57,6 +59,25 @@ public final class Login {
   /** Whether the user may read the path, or a folder below it. */
   public boolean maySee(String system, String path) {
     return has(system, right -> right.covers(path) || right.liesBelow(path));
+  }
+
+  /** Whether the user may write the path, or a folder below it. */
+  public boolean mayWriteWithin(String system, String path) {
+    return has(system, right -> right.write() && (right.covers(path) || right.liesBelow(path)));
+  }
+
+  /** The rights to a system that the user was given, those to write first. */
+  public List<Right> rightsTo(String system) {
+    return users.find(name).filter(hasProof).stream()
+        .flatMap(user -> user.rights().stream())
+        .filter(right -> right.system().equals(system))
+        .sorted(Comparator.comparing(right -> !right.write()))
+        .toList();
+  }
+
+  /** False while the node lacks the list, which makes every answer a no. */
+  public boolean isKnown() {
+    return users.areKnown();
   }
 
   private boolean has(String system, Predicate<Right> suffices) {

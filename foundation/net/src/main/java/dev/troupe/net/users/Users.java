@@ -124,6 +124,18 @@ public final class Users implements Extension {
         .map(proved -> login(name, proved));
   }
 
+  /** For work that goes on after its user's login was checked, such as a job. */
+  public Login named(String name) {
+    return new Login(this, name, user -> true);
+  }
+
+  /** Whether somebody who is no administrator may write the system. */
+  public boolean hasWriterOf(String system) {
+    return view.byName().values().stream()
+        .flatMap(user -> user.rights().stream())
+        .anyMatch(right -> right.write() && right.system().equals(system));
+  }
+
   /** Finds an access key by its id. */
   public Optional<Signer> byAccessKey(String id) {
     return Optional.ofNullable(view.signers().get(id));

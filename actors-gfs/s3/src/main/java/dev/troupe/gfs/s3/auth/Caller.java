@@ -32,12 +32,30 @@ public record Caller(Users users, Optional<Login> login, Optional<ChunkSignature
         String prefix = request.text("prefix"); // "ann" would also list "anna/"
         yield mayRead(name.withKey(prefix.substring(0, prefix.lastIndexOf('/') + 1)));
       }
-      case GET_OBJECT, HEAD_OBJECT, GET_TAGS, LIST_PARTS -> mayRead(name);
+      case HEAD_OBJECT -> mayRead(name) || maySee(name.path());
+      case GET_OBJECT, GET_TAGS, LIST_PARTS -> mayRead(name);
       case PUT_OBJECT, PUT_PART ->
-          mayWrite(name) && request.copySource().stream().allMatch(this::mayRead);
+          (mayWrite(name) && request.copySource().stream().allMatch(this::mayRead))
+              || (operation == Operation.PUT_OBJECT && marksFolderAbove(request));
       case DELETE_BUCKET, DELETE_OBJECT, CREATE_UPLOAD, COMPLETE_UPLOAD, ABORT_UPLOAD ->
           mayWrite(name);
     };
+  }
+
+  /**
+   * Whether it puts the marker of a folder on the way to the user's own, as pyarrow does before it
+   * writes. Any write of that user would make this folder too.
+   */
+  public boolean marksFolderAbove(S3Request request) {
+    ObjectName name = request.name();
+    return name.key().endsWith("/")
+        && request.copySource().isEmpty()
+        && !mayWrite(name)
+        && mayWriteWithin(name.path());
+  }
+
+  public boolean mayWriteWithin(String folder) {
+    return has(user -> user.mayWriteWithin(SYSTEM, folder));
   }
 
   public boolean maySee(String folder) {

@@ -90,7 +90,7 @@ public final class Buckets {
   }
 
   private CompletionStage<StoredObject> createNew() {
-    if (!call.caller().mayWrite(call.name())) {
+    if (!call.caller().mayWriteWithin(call.name().folder())) {
       throw call.caller().denied();
     } else if (!call.name().suitsNewBucket()) {
       throw S3Error.INVALID_BUCKET_NAME.because(

@@ -27,6 +27,9 @@ public final class Writes {
   /** A copy begins again if its source changes between the look at it and the master's decision. */
   private static final int COPY_ATTEMPTS = 5;
 
+  /** The MD5 of no bytes. */
+  private static final String EMPTY_ETAG = "\"d41d8cd98f00b204e9800998ecf8427e\"";
+
   private final Call call;
   private final S3Request request;
   private final Condition condition;
@@ -41,7 +44,23 @@ public final class Writes {
 
   public CompletionStage<HttpResponse> putOrCopy() {
     call.name().requireStorable();
+    if (call.caller().marksFolderAbove(request)) {
+      return makeFolderAbove();
+    }
     return request.copySource().map(this::copy).orElseGet(this::put);
+  }
+
+  /** Keeps no marker and no metadata, as the folder is not the user's. */
+  private CompletionStage<HttpResponse> makeFolderAbove() {
+    return call.withBody(
+            body -> {
+              if (body.nonEmpty()) {
+                throw call.caller().denied();
+              }
+              return call.bucket();
+            })
+        .thenCompose(bucket -> call.storage().gfs().mkdirs(call.name().path()))
+        .thenApply(made -> Responses.with(Map.of("ETag", EMPTY_ETAG)));
   }
 
   /** The client hears of a missing bucket before it sends a long body. */

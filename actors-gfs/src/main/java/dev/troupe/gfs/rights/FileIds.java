@@ -1,0 +1,65 @@
+package dev.troupe.gfs.rights;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.gfs.FileStatus;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Remembers which files were lately seen at which paths. Ids can be guessed, and the master does
+ * not know an id's path, so a user gets a file by its id only if it has had a path that the user
+ * may read. Safe for all threads.
+ */
+@InternalApi
+public interface FileIds {
+
+  /** For a caller whose ids come from the nodes, never from the user. */
+  FileIds TRUSTED =
+      new FileIds() {
+        @Override
+        public void note(FileStatus file) {}
+
+        @Override
+        public boolean hasHad(long fileId, String path) {
+          return true;
+        }
+      };
+
+  void note(FileStatus file);
+
+  /** False also for a file that is forgotten. */
+  boolean hasHad(long fileId, String path);
+
+  /** Takes eight bytes for each place. A file pushes out the one that had its place. */
+  static FileIds recent(int places) {
+    AtomicLongArray seen = new AtomicLongArray(places);
+    long salt = new SecureRandom().nextLong();
+    return new FileIds() {
+      @Override
+      public void note(FileStatus file) {
+        long hash = hash(salt + ":" + file.fileId() + ":" + file.path());
+        seen.set(Math.floorMod(hash, places), hash);
+      }
+
+      @Override
+      public boolean hasHad(long fileId, String path) {
+        long hash = hash(salt + ":" + fileId + ":" + path);
+        return seen.get(Math.floorMod(hash, places)) == hash;
+      }
+    };
+  }
+
+  private static long hash(String text) {
+    try {
+      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)))
+          .getLong();
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+}
