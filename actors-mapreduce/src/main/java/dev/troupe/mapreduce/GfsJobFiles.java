@@ -9,9 +9,13 @@ import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
+import dev.troupe.gfs.rights.ConfinedGfs;
+import dev.troupe.gfs.rights.FileIds;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.owner.JobOwner;
+import dev.troupe.mapreduce.owner.OwnerRights;
 import dev.troupe.mapreduce.scratch.DeletionCheck;
 import dev.troupe.mapreduce.storage.GfsSplits;
 import dev.troupe.mapreduce.storage.LocalDisk;
@@ -27,6 +31,8 @@ import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.RecordLines;
 import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.table.RangeCut;
+import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Users;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +78,8 @@ public final class GfsJobFiles implements JobFiles {
   /** How many files are asked about, or read, at once. */
   private static final int AT_ONCE = 16;
 
+  private static final int RECENT_IDS = 1 << 14;
+
   private static final Set<Refusal> LASTING =
       EnumSet.of(
           Refusal.NOT_FOUND,
@@ -94,6 +102,30 @@ public final class GfsJobFiles implements JobFiles {
   @InternalApi
   public ShortCircuit shortCircuit(LocalDisk disk) {
     return new ShortCircuit(this, gfs, system, disk);
+  }
+
+  @Override
+  @InternalApi
+  public Optional<Login> owner(String job) {
+    return JobOwner.of(job).map(name -> Users.get(system).named(name));
+  }
+
+  @Override
+  @InternalApi
+  public JobFiles forJob(String job) {
+    return owner(job).map(user -> confined(user, Optional.of(job), FileIds.TRUSTED)).orElse(this);
+  }
+
+  @Override
+  @InternalApi
+  public JobFiles forCodeOf(String job) {
+    return owner(job)
+        .map(user -> confined(user, Optional.empty(), FileIds.recent(RECENT_IDS)))
+        .orElse(this);
+  }
+
+  private JobFiles confined(Login user, Optional<String> job, FileIds ids) {
+    return new GfsJobFiles(new ConfinedGfs(gfs, new OwnerRights(user, job), ids), system);
   }
 
   // ---- what there is

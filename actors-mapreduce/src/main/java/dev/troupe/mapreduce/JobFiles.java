@@ -11,10 +11,12 @@ import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.Packing;
+import dev.troupe.net.users.Login;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +37,24 @@ public interface JobFiles {
    * @param chunkBytes length of its chunks, but for the last
    */
   record InputFile(String path, long length, long chunkBytes) {}
+
+  /** The user whose rights a job has; empty for an administrator's job. */
+  @InternalApi
+  default Optional<Login> owner(String job) {
+    return Optional.empty();
+  }
+
+  /** These files as the registry, a coordinator or a worker may use them for a job. */
+  @InternalApi
+  default JobFiles forJob(String job) {
+    return this;
+  }
+
+  /** These files as the job's own code may use them, which can name any path and id. */
+  @InternalApi
+  default JobFiles forCodeOf(String job) {
+    return this;
+  }
 
   /** The files at these paths, in their order: files themselves, and those in folders by path. */
   CompletionStage<List<InputFile>> inputs(List<String> paths);

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.gfs.rights.UserRights;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
@@ -11,7 +12,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class JobPaths {
 
   /** Has a folder for each job that runs, of its id, and one for each chain. */
-  public static final String ROOT = "/.mapreduce";
+  public static final String ROOT = UserRights.JOBS_FOLDER;
 
   private static final String ID = "[A-Za-z0-9_.-]{1,80}";
 

@@ -48,7 +48,7 @@ public final class MapReduceClient {
    *     failed
    */
   public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
-    JobSpec sent = VersionMark.addIfNeeded(spec);
+    JobSpec sent = VersionMark.addIfNeeded(job, spec);
     return one((replyTo, id) -> new Submit(replyTo, id, job, sent));
   }
 

@@ -4,6 +4,7 @@ import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.DriverCall;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
@@ -130,6 +131,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param full why its disk has room for no job; else empty
    * @param evicted the jobs that have not fitted on its disk, each with the cause
    * @param cold whether its next task would have to start a JVM
+   * @param noSandbox why it takes no tasks of users' jobs; empty if it does
    */
   @Growing
   record WorkerReport(
@@ -145,12 +147,14 @@ public sealed interface MapReduceMessage extends KryoMessage {
       List<AttemptId> declined,
       String full,
       SortedMap<String, String> evicted,
-      boolean cold)
+      boolean cold,
+      String noSandbox)
       implements ToRegistry {
 
     /** An older worker says nothing of its disk. */
     public WorkerReport {
       full = full == null ? "" : full;
+      noSandbox = noSandbox == null ? "it needs a newer version of Troupe" : noSandbox;
     }
 
     /** As 60466c04 sends it. */
@@ -169,7 +173,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
         SortedMap<String, String> evicted) {
       this(
           worker, life, number, rack, slots, attempts, format, current, busy, declined, full,
-          evicted, false);
+          evicted, false, null);
     }
 
     /** As 08f2418d sends it. */
@@ -215,10 +219,25 @@ public sealed interface MapReduceMessage extends KryoMessage {
       return currentFormat ? current : attempts;
     }
 
-    /** Why its disk has no room for the job; empty if it may have. */
+    /** Why it has no room or no sandbox for the job; empty if it may have. */
     @InternalApi
     public String noRoomFor(String job) {
-      return evicted.getOrDefault(job, full);
+      return takesOwnerOf(job) ? evicted.getOrDefault(job, full) : noSandbox;
+    }
+
+    /** A user's job needs a sandbox. */
+    @InternalApi
+    public boolean takesOwnerOf(String job) {
+      return noSandbox.isEmpty() || JobOwner.of(job).isEmpty();
+    }
+
+    /** The failure of a user's job if all workers are like this one. */
+    @InternalApi
+    public String sandboxRefusal() {
+      return "no worker can make the sandbox of a user's job; on "
+          + worker.node()
+          + ": "
+          + noSandbox;
     }
 
     @InternalApi

@@ -147,14 +147,13 @@ public final class RegistryState {
         .or(() -> Optional.ofNullable(chains.get(job)).map(RegisteredChain::accepted));
   }
 
-  /** The id and the key of the work that has a key of this name, and has not failed. */
-  public Optional<Map.Entry<String, JobKey>> holder(String key) {
+  /** The ids and the keys of the work that has a key of this name, and has not failed. */
+  public Stream<Map.Entry<String, JobKey>> holders(String key) {
     Stream<Map.Entry<String, JobKey>> running =
         underWay()
             .flatMap(job -> JobKey.of(job.spec()).map(its -> Map.entry(job.job(), its)).stream());
     return Stream.concat(running, doneKeys.entrySet().stream())
-        .filter(one -> one.getValue().name().equals(key))
-        .findFirst();
+        .filter(one -> one.getValue().name().equals(key));
   }
 
   /** Those that have ended, the last one last. */

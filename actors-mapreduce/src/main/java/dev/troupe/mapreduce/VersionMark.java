@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.input.TableInput;
@@ -45,11 +46,24 @@ public final class VersionMark {
 
   private static final String BACKGROUND = "(" + BACKGROUND_NEEDS_UPGRADE + ") ";
 
+  /** Why a cluster refuses a user's job while its registry is of 60466c04. */
+  private static final String USERS_NEED_UPGRADE =
+      "users' jobs need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again";
+
+  private static final String USERS = "(" + USERS_NEED_UPGRADE + ") ";
+
   private VersionMark() {}
 
   /** Whether a registry of fd3f04f6 refuses the job. */
   public static boolean isNeeded(JobSpec spec) {
     return !addIfNeeded(spec).equals(spec);
+  }
+
+  /** An older registry would run a user's job with all rights. */
+  static JobSpec addIfNeeded(String job, JobSpec spec) {
+    return JobOwner.of(job).isPresent()
+        ? spec.withOutputFolder(USERS + spec.outputFolder())
+        : addIfNeeded(spec);
   }
 
   static JobSpec addIfNeeded(JobSpec spec) {
@@ -69,14 +83,18 @@ public final class VersionMark {
 
   /** An older registry's refusal of a stage, without its words about a wrong path. */
   static String plainRefusal(String text) {
-    return Stream.of(BACKGROUND_NEEDS_UPGRADE, PIPELINES_NEED_UPGRADE, MODES_NEED_UPGRADE)
+    return Stream.of(
+            USERS_NEED_UPGRADE,
+            BACKGROUND_NEEDS_UPGRADE,
+            PIPELINES_NEED_UPGRADE,
+            MODES_NEED_UPGRADE)
         .filter(text::contains)
         .findFirst()
         .orElse(text);
   }
 
   public static JobSpec remove(JobSpec spec) {
-    for (String mark : List.of(BACKGROUND, STAGE, MODES, TABLES)) {
+    for (String mark : List.of(USERS, BACKGROUND, STAGE, MODES, TABLES)) {
       if (spec.outputFolder().startsWith(mark)) {
         return spec.withOutputFolder(spec.outputFolder().substring(mark.length()));
       }

@@ -12,6 +12,7 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.sim.HoldingNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;
+import dev.troupe.net.users.Users;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimClock;
 import dev.troupe.testkit.sim.SimNode;
@@ -101,6 +102,11 @@ final class MapReduceWorld implements AutoCloseable {
 
   /** Set before the run begins: all workers say that they have no JVM. */
   boolean cold;
+
+  final Users users = new Users();
+
+  /** The nodes whose workers can make no sandbox, with the reasons. */
+  final Map<String, String> noSandbox = new TreeMap<>();
 
   private final List<String> workers;
   private final Path disks;
@@ -206,7 +212,7 @@ final class MapReduceWorld implements AutoCloseable {
                   : watch.over(clock);
           WorkerDisk disk = new WorkerDisk(world.files());
           JobFiles files =
-              new SimulatedJobFiles(sim, store, trouble, world.random(), node, io, disk);
+              new SimulatedJobFiles(sim, store, trouble, world.random(), node, io, disk, users);
           SlowRunner runner =
               new SlowRunner(
                   new InProcessRunner(io, new EngineSettings(8 << 10, 3, false)),
@@ -221,7 +227,8 @@ final class MapReduceWorld implements AutoCloseable {
                       sim.found(Rule.SLOTS, world.nodeName() + " runs " + running);
                     }
                   },
-                  cold);
+                  cold,
+                  () -> noSandbox.getOrDefault(world.nodeName(), ""));
           // Watched: what fails ends its node, and the run.
           context.watch(
               context.spawn(

@@ -5,6 +5,7 @@ import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.CommitWatch;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -12,6 +13,8 @@ import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Users;
 import dev.troupe.testkit.sim.Sim;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -47,8 +50,26 @@ record SimulatedJobFiles(
     RandomGenerator random,
     Executor node,
     Executor io,
-    WorkerDisk disk)
+    WorkerDisk disk,
+    Users users)
     implements JobFiles {
+
+  /** In a cluster without users. */
+  SimulatedJobFiles(
+      Sim sim,
+      FileStore store,
+      FileTrouble trouble,
+      RandomGenerator random,
+      Executor node,
+      Executor io,
+      WorkerDisk disk) {
+    this(sim, store, trouble, random, node, io, disk, new Users());
+  }
+
+  @Override
+  public Optional<Login> owner(String job) {
+    return JobOwner.of(job).map(users::named);
+  }
 
   /** Something that uses the local disk. */
   private interface Local<T> {

@@ -33,6 +33,7 @@ final class SlowRunner implements TaskRunner {
   private final Consumer<AttemptId> begins;
   private final IntConsumer watch;
   private final boolean cold;
+  private final Supplier<String> noSandbox;
   private final Map<String, CompletableFuture<?>> waiting = new TreeMap<>();
 
   /**
@@ -51,7 +52,9 @@ final class SlowRunner implements TaskRunner {
       Supplier<Optional<Fault>> breaks,
       Consumer<AttemptId> begins,
       IntConsumer watch,
-      boolean cold) {
+      boolean cold,
+      Supplier<String> noSandbox) {
+    this.noSandbox = noSandbox;
     this.runner = runner;
     this.duration = duration;
     this.after = after;
@@ -59,6 +62,11 @@ final class SlowRunner implements TaskRunner {
     this.begins = begins;
     this.watch = watch;
     this.cold = cold;
+  }
+
+  @Override
+  public String whyNoSandbox() {
+    return noSandbox.get();
   }
 
   @Override

@@ -111,6 +111,15 @@ public record JobKey(String name, String digest) implements KryoMessage {
         : Optional.empty();
   }
 
+  /** Whether the two are different work for one output. A table would take the second as done. */
+  public boolean clashesWith(JobKey other) {
+    return !digest.equals(other.digest) && outputPart().equals(other.outputPart());
+  }
+
+  private Optional<String> outputPart() {
+    return Stream.of(digest.split(":", -1)).skip(PARTS.indexOf("another output")).findFirst();
+  }
+
   /** Why this work cannot join the job that has its key; empty if it is the same. */
   public Optional<String> conflict(String job, JobKey ofJob) {
     if (digest.equals(ofJob.digest)) {

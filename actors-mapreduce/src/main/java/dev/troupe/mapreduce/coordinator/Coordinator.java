@@ -14,6 +14,7 @@ import dev.troupe.mapreduce.coordinator.JobState.Mapping;
 import dev.troupe.mapreduce.coordinator.JobState.Reducing;
 import dev.troupe.mapreduce.coordinator.JobState.Running;
 import dev.troupe.mapreduce.coordinator.ReportReader.Draft;
+import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.storage.OutputCommit;
 import dev.troupe.mapreduce.task.AttemptId;
@@ -332,6 +333,10 @@ public final class Coordinator
 
   private Effect<OfCoordinator, JobState> onCheck(Running state, Check check) {
     setup.registry().tell(scheduler.status(state.phase));
+    Optional<String> lostRight = setup.files().owner(setup.job()).flatMap(OwnedJobRules::lostRight);
+    if (lostRight.isPresent() && !(state instanceof Committing)) {
+      return finish(state, lostRight.get());
+    }
     Optional<String> noRoom = scheduler.checkRoom();
     if (noRoom.isPresent() && !(state instanceof Committing)) {
       return finish(state, noRoom.get());

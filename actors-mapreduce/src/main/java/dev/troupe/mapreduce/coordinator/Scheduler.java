@@ -216,6 +216,9 @@ final class Scheduler {
       return Optional.empty();
     }
     String node = Collections.min(workers.nodes());
+    if (!workers.report(node).takesOwnerOf(setup.job())) {
+      return Optional.of(workers.report(node).sandboxRefusal());
+    }
     String cause = workers.report(node).noRoomFor(setup.job());
     return Optional.of("no room on any worker, such as " + node + ": " + cause);
   }

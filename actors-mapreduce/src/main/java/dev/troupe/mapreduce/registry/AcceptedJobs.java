@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.registry;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.InputNotes;
@@ -62,7 +63,7 @@ public final class AcceptedJobs {
    */
   static JobAccepted of(
       String job, JobSpec spec, List<Split> splits, long millis, boolean allCurrent) {
-    boolean newest = JobFormat.needsNewest(spec);
+    boolean newest = JobFormat.needsNewest(spec) || JobOwner.of(job).isPresent();
     if (allCurrent
         || newest
         || JobFormat.needsCurrent(spec)

@@ -18,6 +18,8 @@ import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.commit.WriteMode;
+import dev.troupe.mapreduce.owner.JobOwner;
+import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.GivenInputs;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
@@ -72,6 +74,12 @@ public final class Admission {
     if (workers.areAwaited()) {
       return Optional.of("no worker has reported yet");
     }
+    if (files
+        .owner(job)
+        .filter(user -> !user.isKnown() || workers.areTryingSandboxes())
+        .isPresent()) {
+      return Optional.of("the nodes are not ready for users' jobs yet");
+    }
     if (ChainJob.chainOf(job).isPresent()) {
       return Optional.empty(); // the chains that wait may wait for this one
     }
@@ -84,12 +92,24 @@ public final class Admission {
   /** Decides by the job's key; empty if it has none, or is the first with it. */
   public static Optional<Decision> byKey(RegistryState state, Submit submit) {
     JobSpec spec = VersionMark.remove(submit.spec());
-    return JobKey.of(spec).flatMap(key -> byKey(state, key, spec));
+    return JobKey.of(spec).flatMap(key -> byKey(state, key, spec, JobOwner.of(submit.job())));
   }
 
-  private static Optional<Decision> byKey(RegistryState state, JobKey key, JobSpec spec) {
-    Optional<Map.Entry<String, JobKey>> holder = state.holder(key.name());
+  private static Optional<Decision> byKey(
+      RegistryState state, JobKey key, JobSpec spec, Optional<String> owner) {
+    Optional<Map.Entry<String, JobKey>> holder =
+        state
+            .holders(key.name())
+            .filter(one -> JobOwner.of(one.getKey()).equals(owner))
+            .findFirst();
     if (holder.isEmpty()) {
+      if (state.holders(key.name()).anyMatch(one -> key.clashesWith(one.getValue()))) {
+        return Optional.of(
+            new Refuse(
+                false,
+                "another user's work for this output has the key '%s'; give different work a key of its own"
+                    .formatted(key.name())));
+      }
       return key.mistake()
           .or(() -> spec.inputs().isEmpty() ? Optional.of(JobKey.UNUSED) : Optional.empty())
           .map(why -> new Refuse(false, why));
@@ -119,15 +139,23 @@ public final class Admission {
   public CompletionStage<JobPlan> plan(Submit submit) {
     planning.add(submit.job());
     JobSpec spec = GivenInputs.restored(JobKey.withDigest(VersionMark.remove(submit.spec())));
-    if (ChainJob.is(spec)) {
+    Optional<String> refusal =
+        files
+            .owner(submit.job())
+            .flatMap(user -> OwnedJobRules.refusal(user, spec).or(workers::whyNoneHasSandbox));
+    if (refusal.isPresent()) {
+      return CompletableFuture.completedFuture(new JobPlan(null, List.of(), false, refusal.get()));
+    } else if (ChainJob.is(spec)) {
       return CompletableFuture.completedFuture(new JobPlan(spec, List.of(), false, ""));
     }
-    return JobPlan.of(
-        submit.job(),
-        spec,
-        files,
-        limits,
-        new InputPlan.Workers(workers.slots(), workers.anyIsOld()));
+    InputPlan.Workers known = new InputPlan.Workers(workers.slots(), workers.anyIsOld());
+    try {
+      return JobPlan.of(submit.job(), spec, files.forJob(submit.job()), limits, known);
+    } catch (
+        RuntimeException malformed) { // else its sender would restart the registry again and again
+      return CompletableFuture.completedFuture(
+          new JobPlan(null, List.of(), false, malformed.toString()));
+    }
   }
 
   public boolean isPlanning(String job) {
@@ -192,16 +220,28 @@ public final class Admission {
 
   /** The new job, and its start if there is a coordinator for it. */
   public List<OfRegistry> events(RegistryState state, JobAccepted job) {
-    Optional<JobStarted> start = state.waiting() == 0 ? start(state, job) : Optional.empty();
+    Optional<JobStarted> start =
+        longestWaiting(state).isEmpty() && hasTurn(state, job)
+            ? start(state, job)
+            : Optional.empty();
     return start.isPresent() ? List.of(job, start.get()) : List.of(job);
   }
 
   /** The start of the job that has waited longest, if there is a coordinator for it. */
   public Optional<JobStarted> next(RegistryState state) {
+    return longestWaiting(state).flatMap(job -> start(state, job));
+  }
+
+  private Optional<JobAccepted> longestWaiting(RegistryState state) {
     return state.jobs().values().stream()
         .filter(RegisteredJob::waits)
-        .findFirst()
-        .flatMap(job -> start(state, job.accepted()));
+        .map(RegisteredJob::accepted)
+        .filter(job -> hasTurn(state, job))
+        .findFirst();
+  }
+
+  private boolean hasTurn(RegistryState state, JobAccepted job) {
+    return OwnedJobRules.isWithinShare(job.job(), state.started(), limits.jobsAtOnce());
   }
 
   private Optional<JobStarted> start(RegistryState state, JobAccepted job) {

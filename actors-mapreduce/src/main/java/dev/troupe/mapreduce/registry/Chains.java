@@ -17,6 +17,7 @@ import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.chain.RegisteredChain.Driver;
+import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class Chains {
   private final JobFiles files;
   private final JobStatuses standing;
   private final Drivers drivers;
+  private final int places;
 
   public Chains(
       MapReduceSettings settings,
@@ -56,6 +58,7 @@ public final class Chains {
     this.network = network;
     this.files = files;
     this.standing = standing;
+    this.places = settings.limits().jobsAtOnce();
     this.drivers = new Drivers(clock, settings, workers);
   }
 
@@ -112,20 +115,24 @@ public final class Chains {
     drivers.keepOnly(state.chains().keySet());
     Map<String, String> nodes = new TreeMap<>();
     List<RegisteredChain> needy = new ArrayList<>();
+    List<OfRegistry> events = new ArrayList<>();
     for (RegisteredChain chain : state.chains().values()) {
-      if (drivers.needsDriver(chain)) {
+      Optional<String> lostRight = files.owner(chain.id()).flatMap(OwnedJobRules::lostRight);
+      if (lostRight.isPresent()) {
+        events.addAll(fail(state, chain, lostRight.get()));
+      } else if (drivers.needsDriver(chain)) {
         needy.add(chain);
       } else {
         nodes.put(chain.id(), chain.driver().node());
       }
     }
-    List<OfRegistry> events = new ArrayList<>();
     for (RegisteredChain chain : needy) {
       Optional<String> hopeless = drivers.hopeless(chain);
       Optional<String> node = drivers.choose(chain, nodes.values());
       if (hopeless.isPresent()) {
         events.addAll(fail(state, chain, hopeless.get()));
-      } else if (node.isPresent()) {
+      } else if (node.isPresent()
+          && OwnedJobRules.isWithinShare(chain.id(), nodes.keySet(), places)) {
         Driver last = chain.driver();
         events.add(
             JobStarted.of(chain.id(), new Driver(last.attempt() + 1, node.get(), last.commits())));

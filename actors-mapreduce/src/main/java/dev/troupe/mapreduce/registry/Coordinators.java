@@ -96,7 +96,7 @@ public final class Coordinators {
             settings,
             clock,
             network,
-            files,
+            files.forJob(job.job()),
             statuses,
             AttemptHistory.listener(history, clock),
             offer -> self.tell(new JobRegistry.Declined(offer)));

@@ -123,6 +123,7 @@ final class Drivers {
     return present().stream()
         .filter(worker -> worker.format() >= JobFormat.PIPELINES && worker.slots() > 0)
         .filter(w -> drivers.applyAsLong(w.worker().node()) < Math.max(FOR_A_WORKER, w.slots()))
+        .filter(worker -> worker.takesOwnerOf(chain.id()))
         .map(worker -> worker.worker().node())
         .min(
             Comparator.<String, Boolean>comparing(chain.driver().node()::equals)

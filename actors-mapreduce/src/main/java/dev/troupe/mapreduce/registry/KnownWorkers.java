@@ -3,12 +3,14 @@ package dev.troupe.mapreduce.registry;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The last report of each worker that the registry has heard of lately. */
@@ -80,5 +82,20 @@ public final class KnownWorkers {
   /** Whether the registry is too new to have heard any. A job's format depends on what they say. */
   boolean areAwaited() {
     return heard.isEmpty() && clock.monotonicNanos() - firstReportsDue < 0;
+  }
+
+  /** Whether no worker has a sandbox yet, but one may have soon. */
+  boolean areTryingSandboxes() {
+    return whyNoneHasSandbox().isPresent()
+        && reports().stream().anyMatch(one -> one.noSandbox().equals(Sandboxes.UNTRIED));
+  }
+
+  /** Empty if one has a sandbox, or if there is no worker, for which a job waits. */
+  Optional<String> whyNoneHasSandbox() {
+    List<WorkerReport> all = reports();
+    return all.stream()
+        .findFirst()
+        .filter(first -> all.stream().noneMatch(one -> one.noSandbox().isEmpty()))
+        .map(WorkerReport::sandboxRefusal);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.share;
 
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.share.FairShareRules.Usage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,18 +106,17 @@ public final class SlotAllocator {
 
   private List<Offer> offers(String node) {
     Worker worker = workers.get(node);
-    List<Usage> candidates = new ArrayList<>();
+    List<Usage> all = new ArrayList<>();
     slotNanos.forEach(
-        (job, used) -> {
-          if (!worker.declined().contains(job)) {
-            candidates.add(new Usage(job, held.getOrDefault(job, 0), used));
-          }
-        });
+        (job, used) ->
+            all.add(new Usage(JobOwner.of(job).orElse(""), job, held.getOrDefault(job, 0), used)));
+    List<Usage> candidates =
+        all.stream().filter(one -> !worker.declined().contains(one.job())).toList();
     int jobs = slotNanos.size();
     int free = worker.slots().free();
     boolean reserved =
         jobs > 1 && !candidates.isEmpty() && worker.heard() - worker.unchangedSince() < offerNanos;
-    Map<String, Integer> given = FairShareRules.divide(free, candidates);
+    Map<String, Integer> given = FairShareRules.divide(free, all, candidates);
     List<Offer> offers = new ArrayList<>();
     for (String job : slotNanos.keySet()) {
       int slots = reserved ? given.getOrDefault(job, 0) : free;

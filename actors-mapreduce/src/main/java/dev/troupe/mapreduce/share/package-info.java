@@ -1,2 +1,4 @@
-/** Divides the workers' slots equally between the running jobs. Nothing here is API. */
+/**
+ * Divides the workers' slots equally between users, and between their jobs. Nothing here is API.
+ */
 package dev.troupe.mapreduce.share;

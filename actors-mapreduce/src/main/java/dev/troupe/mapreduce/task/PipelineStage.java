@@ -25,7 +25,7 @@ public record PipelineStage(String pipeline, String name, int number, int count,
   public static final String OUTPUT = "job.stage.output";
 
   private static final Pattern STEP =
-      Pattern.compile("/\\.mapreduce/(_temporary-[\\w-]+)/step-\\d+");
+      Pattern.compile("/\\.mapreduce/(_temporary-[\\w.-]+)/step-\\d+");
 
   private static final Pattern NAME =
       Pattern.compile("(.*?), stage (\\d{1,9}) of (\\d{1,9}): (.*)", Pattern.DOTALL);

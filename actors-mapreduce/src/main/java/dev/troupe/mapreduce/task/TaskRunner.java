@@ -39,6 +39,12 @@ public interface TaskRunner extends AutoCloseable {
     return false;
   }
 
+  /** Why it cannot run the tasks of users' jobs; empty if it can. */
+  @InternalApi
+  default String whyNoSandbox() {
+    return "its runner has no sandbox";
+  }
+
   /** The processes in which its tasks run now. */
   @InternalApi
   default JobProcesses processes() {

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.worker;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.mapreduce.GfsJobFiles;
+import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.MapReduceMessage.RunMap;
@@ -66,6 +67,7 @@ final class AttemptWork {
 
   private final AttemptId id;
   private final WorkerSetup setup;
+  private final JobFiles files;
   private final LocalDisk disk;
   private final Folder folder;
   private final JobJars jars;
@@ -79,6 +81,7 @@ final class AttemptWork {
       AttemptId id, WorkerSetup setup, Folder folder, JobJars jars, DoubleConsumer progress) {
     this.id = id;
     this.setup = setup;
+    this.files = setup.files().forJob(id.job());
     this.disk = new LocalDisk(setup.io());
     this.folder = folder;
     this.jars = jars;
@@ -110,8 +113,7 @@ final class AttemptWork {
   }
 
   private CompletionStage<Result> map(RunMap order, Path own) {
-    return setup
-        .files()
+    return files
         .head(order.spec(), order.split())
         .thenCompose(head -> fetchAndMap(order, own, head));
   }
@@ -131,7 +133,7 @@ final class AttemptWork {
   }
 
   private Optional<ShortCircuit> shortCircuit() {
-    return setup.files() instanceof GfsJobFiles gfs && setup.runner().allowsShortCircuit()
+    return files instanceof GfsJobFiles gfs && setup.runner().allowsShortCircuit()
         ? Optional.of(gfs.shortCircuit(disk))
         : Optional.empty();
   }
@@ -158,8 +160,7 @@ final class AttemptWork {
   private CompletionStage<MapResult> mapCopy(RunMap order, Path own, byte[] head) {
     Path input = own.resolve("input");
     Split split = order.split();
-    return setup
-        .files()
+    return files
         .fetch(order.spec(), split, head, input, bytes -> fetched(bytes, split.length()))
         .thenCompose(done -> runMap(order, head, input, own.resolve("work"), this::ran));
   }
@@ -180,7 +181,7 @@ final class AttemptWork {
    * stream; another file system may not expect one.
    */
   private void endCopyIfStopped() {
-    if (stopped.get() && setup.files() instanceof GfsJobFiles) {
+    if (stopped.get() && files instanceof GfsJobFiles) {
       throw new CancellationException("stopped while it copied a file");
     }
   }
@@ -270,8 +271,7 @@ final class AttemptWork {
           progress.accept(1);
         };
     return orStopped(
-            () ->
-                new OutputCommit(setup.files(), id.job(), spec).saveDraft(id, part, disk, onPiece))
+            () -> new OutputCommit(files, id.job(), spec).saveDraft(id, part, disk, onPiece))
         .thenApply(done -> new Result(new long[0], counters));
   }
 
@@ -317,7 +317,7 @@ final class AttemptWork {
 
   /** Removes all that the attempt has made. */
   CompletionStage<Done> drop() {
-    setup.files().delete(JobPaths.draft(id));
+    files.delete(JobPaths.draft(id));
     return disk.run(() -> folder.drop(id));
   }
 

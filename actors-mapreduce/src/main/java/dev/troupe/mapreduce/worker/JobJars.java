@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.worker;
 
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.storage.PinnedFiles;
 import dev.troupe.mapreduce.task.Libraries;
@@ -53,18 +54,21 @@ final class JobJars {
   }
 
   CompletionStage<Local> of(String job, JobSpec spec) {
-    if (spec.jar().isEmpty()
+    // A user's job must not choose the folder that is handed into its sandbox.
+    if (JobOwner.of(job).isEmpty()
+        && spec.jar().isEmpty()
         && spec.parameters().keySet().stream().noneMatch(p -> p.startsWith(SideFiles.PREFIX))) {
       return CompletableFuture.completedFuture(new Local(spec, Optional.empty()));
     }
+    JobFiles own = files.forJob(job);
     String home = jarFolders.getOrDefault(job, job);
-    return once(sideFiles, job, jar -> sideFiles(spec, jar))
+    return once(sideFiles, job, jar -> sideFiles(own, spec, jar))
         .thenCompose(
             beside -> {
               JobSpec local = SideFiles.in(beside.resolveSibling(SIDE_FILES), spec);
               return spec.jar().isEmpty()
                   ? CompletableFuture.completedFuture(new Local(local, Optional.empty()))
-                  : once(jars, home, jar -> classes(spec, jar))
+                  : once(jars, home, jar -> classes(own, spec, jar))
                       .thenApply(jar -> new Local(local, Optional.of(jar)));
             });
   }
@@ -89,24 +93,26 @@ final class JobJars {
         });
   }
 
-  private CompletionStage<Path> sideFiles(JobSpec spec, Path jar) {
+  private CompletionStage<Path> sideFiles(JobFiles own, JobSpec spec, Path jar) {
     CompletionStage<Path> all = CompletableFuture.completedFuture(jar);
     for (var file : SideFiles.of(spec.parameters()).entrySet()) {
       Path to = jar.resolveSibling(SIDE_FILES).resolve(NativeText.fileName(file.getKey()));
       Split from = PinnedFiles.file(spec, file.getValue());
       boolean isFolder = SideFolders.isFolder(spec, file.getKey());
-      all = all.thenCompose(before -> isFolder ? fetchFolder(from, to, jar) : fetch(from, to, jar));
+      all =
+          all.thenCompose(
+              before -> isFolder ? fetchFolder(own, from, to, jar) : fetch(own, from, to, jar));
     }
     return all.thenApply(last -> jar);
   }
 
-  private CompletionStage<Path> classes(JobSpec spec, Path jar) {
-    CompletionStage<Path> all = fetch(PinnedFiles.file(spec, spec.jar().get()), jar, jar);
+  private CompletionStage<Path> classes(JobFiles own, JobSpec spec, Path jar) {
+    CompletionStage<Path> all = fetch(own, PinnedFiles.file(spec, spec.jar().get()), jar, jar);
     List<String> names = new ArrayList<>(List.of(jar.getFileName().toString()));
     for (String library : Libraries.of(spec)) {
       Path to = jar.resolveSibling("library-" + names.size() + ".jar");
       names.add(to.getFileName().toString());
-      all = all.thenCompose(before -> fetch(PinnedFiles.file(spec, library), to, jar));
+      all = all.thenCompose(before -> fetch(own, PinnedFiles.file(spec, library), to, jar));
     }
     return names.size() == 1
         ? all
@@ -114,10 +120,9 @@ final class JobJars {
   }
 
   /** One file of a job comes at a time, so all pass through one name beside its jar. */
-  private CompletionStage<Path> fetch(Split file, Path to, Path jar) {
+  private CompletionStage<Path> fetch(JobFiles own, Split file, Path to, Path jar) {
     Path part = jar.resolveSibling("job.jar.part");
-    return files
-        .fetch(file, part)
+    return own.fetch(file, part)
         .thenCompose(
             done ->
                 disk.get(
@@ -129,8 +134,8 @@ final class JobJars {
                     }));
   }
 
-  private CompletionStage<Path> fetchFolder(Split archive, Path to, Path jar) {
-    return fetch(archive, jar.resolveSibling("folder.zip"), jar)
+  private CompletionStage<Path> fetchFolder(JobFiles own, Split archive, Path to, Path jar) {
+    return fetch(own, archive, jar.resolveSibling("folder.zip"), jar)
         .thenCompose(zip -> disk.get(() -> SideFolders.unpack(zip, to)));
   }
 

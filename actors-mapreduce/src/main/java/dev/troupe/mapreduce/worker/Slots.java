@@ -375,7 +375,8 @@ public final class Slots {
                   declined,
                   room.full(),
                   room.evicted(),
-                  setup.runner().isCold()),
+                  setup.runner().isCold(),
+                  setup.runner().whyNoSandbox()),
               slack);
     }
   }

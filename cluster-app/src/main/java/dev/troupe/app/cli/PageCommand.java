@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.AdminTunnel;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.LoginFile;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.StatusClient;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Spec;
     name = "page",
     description = {
       "Prints the address of the cluster's page.",
-      "With an administrator's folder, the command forwards a port of this machine's loopback to a node, until Ctrl-C."
+      "With a login or an administrator's folder, the command forwards a port of this machine's loopback to a node, until Ctrl-C."
     })
 final class PageCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -57,6 +58,13 @@ final class PageCommand implements Callable<Integer> {
     try (AdminTunnel tunnel =
         new AdminTunnel(cluster.places(), port, spec.commandLine().getErr()::println)) {
       say("http://" + Place.LOOPBACK + ":" + tunnel.port() + "/");
+      if (cluster.remote().orElseThrow().isLogin()) {
+        spec.commandLine()
+            .getErr()
+            .println(
+                "the browser asks for the NAME:SECRET in "
+                    + cluster.data().resolve(LoginFile.USER));
+      }
       tunnel.run();
     }
     return ExitCode.OK;

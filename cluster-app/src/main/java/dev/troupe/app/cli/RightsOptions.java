@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.app.ops.ServiceSpec.Rights;
 import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.net.users.Right;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,8 @@ final class RightsOptions {
       split = ",",
       paramLabel = LABEL,
       hideParamSyntax = true,
-      description = "May read and write these.")
+      description =
+          "May read and write these. mapreduce runs jobs in a sandbox, and network lets those connect to other machines.")
   private List<String> write = new ArrayList<>();
 
   List<Right> rights() {
@@ -48,6 +50,9 @@ final class RightsOptions {
 
   private static Right right(String text, boolean write) {
     Right right = UsersCommand.checked(() -> Right.parse(text, write));
+    if (right.equals(new Right(JobOwner.NETWORK, Right.ROOT, true))) {
+      return right;
+    }
     Rights offered =
         ServiceSpecs.of(Set.of(right.system()))
             .map(ServiceSpec::rights)
@@ -59,7 +64,7 @@ final class RightsOptions {
                             .formatted(
                                 right.system(),
                                 ServiceSpecs.all().map(ServiceSpec::role).toList())));
-    if (offered == Rights.NONE || (write && offered == Rights.READ)) {
+    if (offered == Rights.NONE) {
       throw CommandFailure.usage(
           "there is no right to %s %s, because that takes the data port and a node's certificate, which amounts to --admin; give --admin, or leave this right out"
               .formatted(write ? "write" : "read", right.system()));

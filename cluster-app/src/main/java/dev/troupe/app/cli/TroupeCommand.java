@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
       PageCommand.class,
       MembersCommand.class,
       UsersCommand.class,
+      LoginCommand.class,
       BackupCommands.Save.class,
       BackupCommands.Load.class,
       DemoCommand.class,

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.TextTable;
@@ -13,6 +15,7 @@ import dev.troupe.app.users.SshKeys;
 import dev.troupe.app.users.UserChange;
 import dev.troupe.app.users.UserChange.Kind;
 import dev.troupe.app.users.UsersClient;
+import dev.troupe.gfs.GfsException;
 import dev.troupe.net.users.AccessKey;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
@@ -49,13 +52,16 @@ final class UsersCommand {
   void add(
       @Parameters(paramLabel = "NAME", description = NAME) String name,
       @Mixin RightsOptions rights,
+      @Mixin LoginOption login,
       @Option(names = "--ssh-key", paramLabel = "FILE", description = "Public keys for SFTP.")
           List<Path> keys)
       throws IOException {
     Credential drawn = Credential.draw(named(name).name());
     List<Verifier> secrets = List.of(Verifier.of(name, drawn.secret()));
-    change(Kind.ADD, new User(name, rights.admin, rights.rights(), secrets, fingerprints(keys)));
+    User user = new User(name, rights.admin, rights.rights(), secrets, fingerprints(keys));
+    login.around(options.require(), drawn, () -> change(Kind.ADD, user));
     print(drawn.text() + "\n");
+    makeFolders(user.rights());
   }
 
   @Command(name = "list", description = "Shows the users and their rights.")
@@ -85,6 +91,7 @@ final class UsersCommand {
     change(
         Kind.SET_RIGHTS,
         new User(named(name).name(), rights.admin, rights.rights(), List.of(), List.of()));
+    makeFolders(rights.rights());
   }
 
   @Command(name = "set-keys", description = "Replaces all SSH keys of a user.")
@@ -106,10 +113,12 @@ final class UsersCommand {
         "Gives a user a second secret, and prints NAME:SECRET.",
         "The old one works until drop-old-secret."
       })
-  void newSecret(@Parameters(paramLabel = "NAME", description = NAME) String name)
+  void newSecret(
+      @Parameters(paramLabel = "NAME", description = NAME) String name, @Mixin LoginOption login)
       throws IOException {
     Credential drawn = Credential.draw(named(name).name());
-    change(Kind.NEW_SECRET, User.of(name, drawn.secret()));
+    login.around(
+        options.require(), drawn, () -> change(Kind.NEW_SECRET, User.of(name, drawn.secret())));
     print(drawn.text() + "\n");
   }
 
@@ -136,6 +145,24 @@ final class UsersCommand {
   private void change(Kind kind, User user) throws IOException {
     new UsersClient(options.require())
         .change(new UserChange(kind, List.of(user)), spec.commandLine().getErr()::println);
+  }
+
+  /** S3 and {@code gfs ls} would refuse a folder that is not there yet. SFTP makes its own. */
+  private void makeFolders(List<Right> rights) {
+    for (Right right : rights) {
+      if (right.write()
+          && right.system().equals(GfsService.NAME)
+          && !right.folder().equals(Right.ROOT)) {
+        try (GfsConnection files = GfsConnection.throughGateway(options.require())) {
+          GfsConnection.await(files.gfs().mkdirs(right.folder()));
+        } catch (GfsException | CommandFailure e) {
+          spec.commandLine()
+              .getErr()
+              .println(
+                  "the right holds, but " + right.folder() + " was not made: " + e.getMessage());
+        }
+      }
+    }
   }
 
   private void print(String text) {

@@ -6,13 +6,16 @@ import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.socket.Call;
+import dev.troupe.app.socket.Fallback;
 import dev.troupe.app.socket.SocketClient;
 import dev.troupe.gfs.ClientSettings;
+import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.GfsLimits;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -34,10 +37,21 @@ public final class GfsConnection implements AutoCloseable {
   private final Supplier<CommandLane> lane;
   private final Gfs gfs;
   private final Optional<BorrowedGfs> borrowed;
+  private final Fallback<ActorSystem<?>> streams =
+      new Fallback<>(() -> CommandLane.start(GfsService.NAME));
 
   private GfsConnection(CommandLane lane) {
     this.lane = () -> lane;
     this.gfs = Gfs.connect(lane.system(), lane.network(), lane.nodes());
+    this.borrowed = Optional.empty();
+  }
+
+  private GfsConnection(RemoteGfs remote) {
+    this.lane =
+        () -> {
+          throw new IllegalStateException("a login has no data connection");
+        };
+    this.gfs = remote;
     this.borrowed = Optional.empty();
   }
 
@@ -61,7 +75,9 @@ public final class GfsConnection implements AutoCloseable {
    */
   @InternalApi
   public static GfsConnection throughNode(KnownCluster cluster) {
-    CommandUser.requireAdministrator(cluster);
+    if (!CommandUser.mayUseDataPort(cluster)) {
+      return throughGateway(cluster);
+    }
     for (Place node : cluster.places()) {
       Optional<SocketClient> socket =
           SocketClient.to(
@@ -71,6 +87,12 @@ public final class GfsConnection implements AutoCloseable {
       }
     }
     return open(cluster);
+  }
+
+  /** Has the nodes make all calls, with the rights of the command's user. */
+  @InternalApi
+  public static GfsConnection throughGateway(KnownCluster cluster) {
+    return new GfsConnection(new RemoteGfs(cluster));
   }
 
   /** Begins to load what {@link #throughNode} needs. */
@@ -85,6 +107,11 @@ public final class GfsConnection implements AutoCloseable {
   }
 
   Optional<ByteString> readThroughNode(FileStatus file) {
+    if (gfs instanceof RemoteGfs
+        && file.kind() == FileKind.PLAIN
+        && file.length() <= GfsLimits.PIECE) {
+      return Optional.of(await(gfs.readAt(file, 0, (int) file.length())));
+    }
     return borrowed.flatMap(node -> node.read(file));
   }
 
@@ -111,7 +138,7 @@ public final class GfsConnection implements AutoCloseable {
 
   /** Runs streams. */
   public ActorSystem<?> system() {
-    return lane.get().system();
+    return gfs instanceof RemoteGfs ? streams.get() : lane.get().system();
   }
 
   /**
@@ -144,6 +171,8 @@ public final class GfsConnection implements AutoCloseable {
   public void close() {
     if (borrowed.isPresent()) {
       borrowed.get().close();
+    } else if (gfs instanceof RemoteGfs) {
+      streams.ifMade().ifPresent(ActorSystem::terminate);
     } else {
       gfs.close();
       lane.get().close();

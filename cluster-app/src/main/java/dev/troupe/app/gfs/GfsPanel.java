@@ -8,9 +8,16 @@ import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.common.NamespacePathRules;
+import dev.troupe.gfs.rights.ConfinedGfs;
+import dev.troupe.gfs.rights.FileIds;
+import dev.troupe.gfs.rights.UserRights;
+import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Right;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -28,7 +35,34 @@ final class GfsPanel {
    */
   static Panel of(Supplier<Gfs> gfs) {
     return new Panel(
-        "files", "Files", GfsPanel.class, Map.of("path", query -> read(gfs.get(), query)));
+        "files",
+        "Files",
+        GfsPanel.class,
+        Map.of("path", query -> read(gfs.get(), query)),
+        Optional.of(user -> Map.of("path", query -> read(gfs.get(), user, query))));
+  }
+
+  /** A folder above the user's own shows only the way to them. */
+  private static CompletionStage<ObjectNode> read(Gfs gfs, Login user, Map<String, String> query) {
+    String path = NamespacePathRules.normal(query.getOrDefault("path", "/"));
+    if (user.mayRead(GfsService.NAME, path) || !user.maySee(GfsService.NAME, path)) {
+      return read(new ConfinedGfs(gfs, new UserRights(user), FileIds.TRUSTED), query);
+    }
+    String above = path.equals("/") ? path : path + "/";
+    ObjectNode json = folder(path).put("more", false);
+    user.rightsTo(GfsService.NAME).stream()
+        .map(Right::folder)
+        .filter(own -> own.startsWith(above))
+        .map(own -> above + own.substring(above.length()).split("/", 2)[0])
+        .distinct()
+        .sorted()
+        .map(GfsPanel::folder)
+        .forEach(json.putArray("entries")::add);
+    return CompletableFuture.completedFuture(json);
+  }
+
+  private static ObjectNode folder(String path) {
+    return json(new FileStatus(path, 0, FileKind.FOLDER, 0, 0, 0, 0, 0));
   }
 
   private static CompletionStage<ObjectNode> read(Gfs gfs, Map<String, String> query) {

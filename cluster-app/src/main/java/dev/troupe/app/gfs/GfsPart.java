@@ -13,6 +13,7 @@ import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,11 +38,13 @@ final class GfsPart implements NodeService.Running {
   private final LossAlarm alarm = new LossAlarm(System::nanoTime);
   private final Cancellable tell;
   private final int maxReplicas;
+  private final GfsGateway gateway;
 
   GfsPart(NodeContext node, GfsNode gfs, Optional<WebHdfsPort> webHdfs) {
     this.node = node;
     this.gfs = gfs;
     this.webHdfs = webHdfs;
+    this.gateway = new GfsGateway(node, gfs);
     ActorSystem<?> system = node.system();
     maxReplicas = ChunkServerSettings.of(system.settings().config()).storage().maxReplicas();
     Behavior<LostChunks> hearing =
@@ -143,7 +146,13 @@ final class GfsPart implements NodeService.Running {
   }
 
   @Override
+  public Map<String, NodeService.Route> routes() {
+    return gateway.routes();
+  }
+
+  @Override
   public void close() {
+    gateway.close();
     tell.cancel();
     webHdfs.ifPresent(WebHdfsPort::close);
     gfs.stop();

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.FileIO;
@@ -25,6 +27,8 @@ public final class Upload {
 
   /** In place of a file: standard input, or output. */
   public static final String STANDARD = "-";
+
+  private static final int NODES_LOST = 2;
 
   /** So much is read from a disk at once. */
   private static final int CHUNK = 256 << 10;
@@ -128,13 +132,35 @@ public final class Upload {
           .mkdirs(step.to())
           .thenCompose(done -> connection.gfs().stat(step.to()));
     }
+    return write(
+        step,
+        options,
+        progress,
+        step.from().filter(Files::isRegularFile).isPresent() ? NODES_LOST : 0);
+  }
+
+  /** With a login the bytes pass through one node, so a file begins again if that one fails. */
+  private CompletionStage<FileStatus> write(
+      Step step, WriteOptions options, Progress progress, int repeats) {
+    AtomicLong sent = new AtomicLong();
     return source(step.from())
         .map(
             bytes -> {
+              sent.addAndGet(bytes.size());
               progress.add(bytes.size());
               return bytes;
             })
-        .runWith(connection.gfs().write(step.to(), options), connection.system());
+        .runWith(connection.gfs().write(step.to(), options), connection.system())
+        .exceptionallyCompose(
+            failure -> {
+              if (repeats == 0
+                  || !(connection.gfs() instanceof RemoteGfs)
+                  || !RemoteUpload.isLost(failure)) {
+                return CompletableFuture.failedStage(failure);
+              }
+              progress.add(-sent.get());
+              return write(step, options, progress, repeats - 1);
+            });
   }
 
   /** The bytes of a file, or of standard input. */

@@ -215,8 +215,9 @@ public final class StoreClient implements AutoCloseable {
     String message = String.valueOf(error.getMessage());
     boolean refused = message.startsWith("NOAUTH") || message.startsWith("WRONGPASS");
     return refused
-        ? message + ": say the password in TROUPE_PASSWORD, or name its file by --password-file"
-        : message;
+        ? message
+            + ": say the password in TROUPE_PASSWORD, or name its file by --password-file; a user needs a right to store"
+        : message.replace(", and not run 'troupe.session'", "");
   }
 
   private CommandFailure gaveUp() {

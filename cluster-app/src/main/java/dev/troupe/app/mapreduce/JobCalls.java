@@ -3,9 +3,7 @@ package dev.troupe.app.mapreduce;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.JobFiles.InputFile;
-import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.InputListing;
 import java.util.List;
@@ -16,14 +14,10 @@ import org.apache.pekko.Done;
  * The calls of {@link MapReduceClient} and {@link JobFiles} that a node makes for a command. Each
  * may be repeated over the data lane.
  */
-interface JobCalls extends JobSubmission.Registry {
+interface JobCalls extends RegistryCalls {
 
   /** Of a file or a piece of one. More goes over the data lane, which streams it. */
   int MOST_BYTES = 4 << 20;
-
-  CompletionStage<JobStatus> status(String job);
-
-  CompletionStage<List<JobStatus>> list();
 
   CompletionStage<List<InputFile>> inputs(List<String> paths);
 

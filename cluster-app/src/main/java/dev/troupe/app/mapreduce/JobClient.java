@@ -13,11 +13,14 @@ import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
+import dev.troupe.mapreduce.TaskLog;
+import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.cluster.JobPreparation;
 import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.type.Codecs;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,13 +42,26 @@ public final class JobClient implements AutoCloseable {
   private static final SocketClient.Limits WHILE_A_JOB_RUNS =
       new SocketClient.Limits(SocketClient.LIMITS.greeting(), Duration.ofDays(365));
 
+  /** The ways of a command that has only a login. */
+  private record Remote(RemoteJobs jobs, GfsConnection files) {}
+
   private final Optional<SocketClient> socket;
   private final Optional<Place> page;
   private final Fallback<MapReduceConnection> lane;
+  private final Optional<Remote> remote;
   private final JobCalls calls = Call.proxy(JobCalls.class, this::route);
 
   private JobClient(
       Optional<SocketClient> socket, Optional<Place> page, Supplier<MapReduceConnection> connect) {
+    this(socket, page, connect, Optional.empty());
+  }
+
+  private JobClient(
+      Optional<SocketClient> socket,
+      Optional<Place> page,
+      Supplier<MapReduceConnection> connect,
+      Optional<Remote> remote) {
+    this.remote = remote;
     this.socket = socket;
     this.page = page;
     this.lane = new Fallback<>(connect);
@@ -56,9 +72,17 @@ public final class JobClient implements AutoCloseable {
     return new JobClient(Optional.empty(), connection.page(), () -> connection);
   }
 
-  /** Through the first node whose socket this process can reach, if there is one. */
+  /** With a login, through any node; else through the first whose socket this process can reach. */
   public static Optional<JobClient> throughNode(KnownCluster cluster) {
-    CommandUser.requireAdministrator(cluster);
+    if (!CommandUser.mayUseDataPort(cluster)) {
+      Remote remote = new Remote(new RemoteJobs(cluster), GfsConnection.throughGateway(cluster));
+      return Optional.of(
+          new JobClient(
+              Optional.empty(),
+              Optional.empty(),
+              () -> MapReduceConnection.open(cluster),
+              Optional.of(remote)));
+    }
     return cluster.places().stream()
         .flatMap(
             node ->
@@ -101,13 +125,23 @@ public final class JobClient implements AutoCloseable {
     return calls;
   }
 
+  /** The user in whose name the command's jobs run; empty for an administrator. */
+  Optional<String> owner() {
+    return remote.flatMap(it -> it.jobs().owner());
+  }
+
   private Object route(Call call) {
+    if (remote.isPresent() && call.method().getDeclaringClass().isInstance(remote.get().jobs())) {
+      return call.on(remote.get().jobs());
+    }
     Optional<CompletionStage<?>> answer = socket.flatMap(node -> uninterrupted(node, call));
     return answer.isPresent()
         ? answer.get()
         : call.on(
             new DirectJobCalls(
-                connection()::jobs, laneFiles(), Path.of(System.getProperty("java.io.tmpdir"))));
+                () -> connection().jobs(),
+                laneFiles(),
+                Path.of(System.getProperty("java.io.tmpdir"))));
   }
 
   /**
@@ -118,8 +152,12 @@ public final class JobClient implements AutoCloseable {
     return CompletableFuture.supplyAsync(() -> node.call(call), OwnThread::execute).join();
   }
 
+  GfsConnection files() {
+    return remote.map(Remote::files).orElseGet(() -> connection().files());
+  }
+
   JobFiles laneFiles() {
-    GfsConnection files = connection().files();
+    GfsConnection files = files();
     return new GfsJobFiles(files.gfs(), files.system());
   }
 
@@ -156,7 +194,9 @@ public final class JobClient implements AutoCloseable {
    * as when the node goes away, so the caller asks too, and cancels this in the end.
    */
   CompletableFuture<JobStatus> whenEnded(String job) {
-    if (socket.isEmpty() || lane.ifMade().isPresent()) {
+    if (remote.isPresent()) {
+      return remote.get().jobs().whenEnded(job).toCompletableFuture();
+    } else if (socket.isEmpty() || lane.ifMade().isPresent()) {
       return connection().jobs().whenEnded(job).toCompletableFuture();
     }
     CompletableFuture<JobStatus> end = new CompletableFuture<>();
@@ -177,6 +217,22 @@ public final class JobClient implements AutoCloseable {
     return GfsConnection.await(calls.kill(job));
   }
 
+  /** See {@link TaskLogs#list}. */
+  public TaskLogs.Listing logs(String job, Optional<TaskId> task) {
+    return GfsConnection.await(
+        remote.isPresent()
+            ? remote.get().jobs().logs(job, task)
+            : connection().logs().list(job, task));
+  }
+
+  /** See {@link TaskLogs#read}. */
+  public byte[] readLog(TaskLog log, long offset, int most) {
+    return GfsConnection.await(
+        remote.isPresent()
+            ? remote.get().jobs().readLog(log, offset, most)
+            : connection().logs().read(log, offset, most));
+  }
+
   /** A node of this machine whose page shows jobs, if there is one. */
   public Optional<Place> page() {
     return page;
@@ -184,6 +240,7 @@ public final class JobClient implements AutoCloseable {
 
   @Override
   public void close() {
+    remote.ifPresent(it -> it.files().close());
     if (socket.isPresent()) {
       socket.get().close();
       lane.ifMade().ifPresent(MapReduceConnection::close);

@@ -5,6 +5,7 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.PipelineStage;
 import java.time.Instant;
 import java.util.Locale;
@@ -33,6 +34,7 @@ public final class JobJson {
         .put(
             "ended",
             job.endedMillis() == 0 ? null : Instant.ofEpochMilli(job.endedMillis()).toString());
+    JobOwner.of(job.job()).ifPresent(user -> json.put("user", user));
     ChainJob.chainOf(job.job()).ifPresent(chain -> json.put("chain", chain));
     PipelineStage.of(job).ifPresent(stage -> json.set("stage", of(stage)));
     return json.set("counters", Json.MAPPER.valueToTree(job.counters()));

@@ -97,7 +97,7 @@ public final class JobStart {
               request.output(),
               parameters,
               submission.attachments());
-      Optional<JobStatus> joined = work.join(submission.registry());
+      Optional<JobStatus> joined = work.join(submission.registry(), submission.owner());
       if (joined.isPresent()) {
         return joined.get();
       }
@@ -148,7 +148,7 @@ public final class JobStart {
         || VersionMark.isNeeded(spec)) {
       return spec;
     }
-    GfsGlob glob = new GfsGlob(client.connection().files().gfs());
+    GfsGlob glob = new GfsGlob(client.files().gfs());
     return GivenInputs.expanded(
         spec, spec.inputs().stream().flatMap(path -> glob.forJob(path).stream()).toList());
   }
@@ -176,7 +176,8 @@ public final class JobStart {
         new JobClientFiles(client),
         client.calls(),
         loader,
-        new JobAttachments(request.jars(), sideFiles));
+        new JobAttachments(request.jars(), sideFiles),
+        client.owner());
   }
 
   private static RuntimeException unwrapped(CompletionException failure) {

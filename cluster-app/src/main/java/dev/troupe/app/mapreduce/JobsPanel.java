@@ -10,13 +10,16 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceMessage.JobTimeline;
 import dev.troupe.mapreduce.TimedAttempt;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
+import dev.troupe.mapreduce.owner.JobOwner;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The data of the page's tab Jobs. */
@@ -42,11 +45,32 @@ public final class JobsPanel {
         "jobs",
         "Jobs",
         JobsPanel.class,
-        Map.of(
-            "list", query -> node.client().list().thenApply(JobsPanel::json),
-            "job", query -> jobs.status(job(query)),
-            "timeline", query -> jobs.timeline(job(query)).thenApply(JobsPanel::json),
-            "logs", query -> LogsJson.read(node.logs(), query)));
+        jobs.data(job -> true),
+        Optional.of(user -> jobs.data(job -> JobOwner.sees(user, job))));
+  }
+
+  private Map<String, Panel.Data> data(Predicate<String> shown) {
+    return Map.of(
+        "list",
+        query ->
+            node.client()
+                .list()
+                .thenApply(all -> json(all.stream().filter(job -> shown.test(job.job())).toList())),
+        "job",
+        ifShown(shown, query -> status(job(query))),
+        "timeline",
+        ifShown(shown, query -> timeline(job(query)).thenApply(JobsPanel::json)),
+        "logs",
+        ifShown(shown, query -> LogsJson.read(node.logs(), query)));
+  }
+
+  private static Panel.Data ifShown(Predicate<String> shown, Panel.Data data) {
+    return query -> {
+      if (!shown.test(job(query))) {
+        throw new NoSuchElementException("there is no job " + job(query));
+      }
+      return data.read(query);
+    };
   }
 
   /** Where a node's page lists the jobs. */

@@ -1,6 +1,7 @@
 package dev.troupe.app.mapreduce;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.gateway.Gateway;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
@@ -9,16 +10,26 @@ import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.mapreduce.RegistryStatus;
 import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
+import dev.troupe.mapreduce.owner.JobOwner;
+import dev.troupe.mapreduce.task.sandbox.Sandboxes;
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Shows MapReduce in the status and the metrics of the node with this name. */
-record MapReducePart(String name, MapReduceNode node, NodeSocket socket, int mostWaiting)
+record MapReducePart(
+    String name,
+    MapReduceNode node,
+    NodeSocket socket,
+    int mostWaiting,
+    Gateway gateway,
+    Users users)
     implements NodeService.Running {
 
   @Override
@@ -32,6 +43,13 @@ record MapReducePart(String name, MapReduceNode node, NodeSocket socket, int mos
     if (registry.equals(name)) {
       details.set("coordinates", Json.MAPPER.valueToTree(node.registryStatus()));
       damage(node.registryStatus(), mostWaiting).ifPresent(status::degrade);
+    }
+    String noSandbox = node.whyNoSandbox();
+    if (users.hasWriterOf(JobOwner.SYSTEM) && !noSandbox.equals(Sandboxes.UNTRIED)) {
+      details.put("sandbox", noSandbox.isEmpty());
+      if (!noSandbox.isEmpty()) {
+        status.degrade("it takes no tasks of users' jobs: " + noSandbox);
+      }
     }
     status.details().setAll(details);
     return CompletableFuture.completedFuture(status);
@@ -60,7 +78,13 @@ record MapReducePart(String name, MapReduceNode node, NodeSocket socket, int mos
   }
 
   @Override
+  public Map<String, NodeService.Route> routes() {
+    return gateway.routes();
+  }
+
+  @Override
   public void close() {
+    gateway.close();
     socket.close();
     node.stop();
   }

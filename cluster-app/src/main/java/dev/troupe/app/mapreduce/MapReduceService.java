@@ -13,7 +13,9 @@ import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.mapreduce.cluster.WorkerSettings;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
 import dev.troupe.mapreduce.task.child.ChildSettings;
+import dev.troupe.mapreduce.task.sandbox.SandboxSettings;
 import dev.troupe.mapreduce.worker.TaskLogFolder;
+import dev.troupe.net.users.Users;
 import java.util.Optional;
 
 /**
@@ -26,7 +28,6 @@ import java.util.Optional;
     pinSetting = "troupe.mapreduce.registry-node",
     processorsSetting = "troupe.mapreduce.slots",
     settings = "mapreduce",
-    rights = ServiceSpec.Rights.READ,
     commands = "dev.troupe.app.mapreduce.cli.MrCommand$All",
     simulations = "dev.troupe.app.mapreduce.cli.SimMapReduceCommand",
     withoutBackup = "its jobs and their history are in no backup; their output is in gfs")
@@ -40,6 +41,7 @@ public final class MapReduceService implements DeclaredService {
     MapReduceSettings.of(config);
     ChildSettings.of(config);
     ChildSettings.keepWarm(config);
+    SandboxSettings.of(config);
     TaskLogFolder.Limits.of(config);
   }
 
@@ -81,7 +83,9 @@ public final class MapReduceService implements DeclaredService {
             node.settings().httpPort(),
             files,
             started::client),
-        node.system().settings().config().getInt("troupe.mapreduce.waiting-jobs"));
+        node.system().settings().config().getInt("troupe.mapreduce.waiting-jobs"),
+        JobGateway.open(node, started),
+        Users.get(node.system()));
   }
 
   @Override

@@ -1,8 +1,11 @@
 package dev.troupe.app.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.net.users.Login;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -16,9 +19,20 @@ import org.apache.pekko.annotation.InternalApi;
  * @param title the tab's text
  * @param owner null for a {@link #link}
  * @param data by key, in lower-case letters
+ * @param ofUser the data as a user may see them, who then needs only some right to the service
  */
 @InternalApi
-public record Panel(String name, String title, Class<?> owner, Map<String, Data> data) {
+public record Panel(
+    String name,
+    String title,
+    Class<?> owner,
+    Map<String, Data> data,
+    Optional<Function<Login, Map<String, Data>>> ofUser) {
+
+  /** For the readers of a whole service. */
+  public Panel(String name, String title, Class<?> owner, Map<String, Data> data) {
+    this(name, title, owner, data, Optional.empty());
+  }
 
   /** Reads something for the panel's script. It must neither block nor change anything. */
   @FunctionalInterface

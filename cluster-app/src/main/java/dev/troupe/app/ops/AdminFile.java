@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -48,18 +49,25 @@ public final class AdminFile {
     if (hosts.isEmpty()) {
       throw new ConfigException.BadValue(SECTION + ".hosts", "must name a node");
     }
+    Path ca = Path.of(admin.getString("tls.ca"));
     this.access =
-        RemoteAccess.of(
-            admin.getInt("port"),
-            new LaneSettings.Tls(
-                Path.of(admin.getString("tls.certificate")),
-                Path.of(admin.getString("tls.key")),
-                Path.of(admin.getString("tls.ca"))));
+        file.endsWith(LoginFile.KEPT)
+            ? RemoteAccess.ofLogin(admin.getInt("port"), ca)
+            : RemoteAccess.of(
+                admin.getInt("port"),
+                new LaneSettings.Tls(
+                    Path.of(admin.getString("tls.certificate")),
+                    Path.of(admin.getString("tls.key")),
+                    ca));
   }
 
-  /** The administrator's file if this is its folder; else the same path. */
+  /** The settings in an administrator's folder, or in that of a login; else the same path. */
   public static Path in(Path given) {
-    return Files.exists(given.resolve(NAME)) ? given.resolve(NAME) : given;
+    return Stream.of(NAME, LoginFile.KEPT)
+        .map(given::resolve)
+        .filter(Files::exists)
+        .findFirst()
+        .orElse(given);
   }
 
   /**
@@ -72,6 +80,11 @@ public final class AdminFile {
       Config all =
           ConfigFiles.parseIfThere(file)
               .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+      if (all.hasPath(LoginFile.SECTION)) {
+        throw CommandFailure.usage(
+            "--config: %s is a login; `troupe login %<s` keeps it for all commands"
+                .formatted(file));
+      }
       return all.hasPath(SECTION)
           ? Optional.of(new AdminFile(file.toAbsolutePath(), all.getConfig(SECTION)).find())
           : Optional.empty();
@@ -98,6 +111,9 @@ public final class AdminFile {
         String host = URI.create(voter.getValue().asText()).getHost().replaceAll("[\\[\\]]", "");
         places.add(place(voter.getKey(), host, asked.ports()));
       }
+    }
+    if (access.isLogin() && isCurrent(status)) {
+      LoginFile.follow(file, hosts, places.stream().map(Place::host).toList(), access.port());
     }
     return new KnownCluster(file.getParent(), places, Optional.empty());
   }

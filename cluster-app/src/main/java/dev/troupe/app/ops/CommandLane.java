@@ -70,14 +70,21 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
     List<Address> nodes = LaneNodes.of(cluster, role, actor);
     LaneSettings plain = LaneSettings.client("client-" + UUID.randomUUID());
     LaneSettings self = LaneNodes.tls(cluster).map(plain::withTls).orElse(plain);
+    ActorSystem<Void> system = start(config.join());
+    return new CommandLane(system, DataLane.open(system, self), nodes);
+  }
+
+  /** Starts only the ActorSystem, for a command that needs it for streams. */
+  @InternalApi
+  public static ActorSystem<Void> start(String role) {
+    return start(config(role));
+  }
+
+  private static ActorSystem<Void> start(Config config) {
     // Before there are threads that log: else SLF4J says on the terminal what it thinks of that.
     LoggerFactory.getILoggerFactory();
-    ActorSystem<Void> system =
-        ActorSystem.create(
-            Behaviors.empty(),
-            "troupe-client",
-            BootstrapSetup.create(config.join()).withClassloader(LOADER));
-    return new CommandLane(system, DataLane.open(system, self), nodes);
+    return ActorSystem.create(
+        Behaviors.empty(), "troupe-client", BootstrapSetup.create(config).withClassloader(LOADER));
   }
 
   static Config config(String role) {

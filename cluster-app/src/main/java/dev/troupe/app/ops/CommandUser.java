@@ -59,7 +59,11 @@ public final class CommandUser {
    * a user must not quietly do more than that user may.
    */
   public static void requireAdministrator(KnownCluster cluster) {
-    if (ofEnvironment().isEmpty()) {
+    if (cluster.remote().filter(RemoteAccess::isLogin).isPresent()) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "this command uses the data port, for which a login is not enough; give the administrator's folder with --config");
+    } else if (ofEnvironment().isEmpty()) {
       return;
     }
     for (NodeView node : new StatusClient().ask(cluster.places())) {
@@ -74,6 +78,16 @@ public final class CommandUser {
               e);
         }
       }
+    }
+  }
+
+  /** Whether the command's user may pass by the rights. Else a node has to make its calls. */
+  public static boolean mayUseDataPort(KnownCluster cluster) {
+    try {
+      requireAdministrator(cluster);
+      return true;
+    } catch (CommandFailure onlyLogin) {
+      return false;
     }
   }
 

@@ -67,7 +67,7 @@ final class LaneNodes {
   /** The files with which nodes prove who they are, if they do. */
   static Optional<LaneSettings.Tls> tls(KnownCluster cluster) {
     if (cluster.remote().isPresent()) {
-      return cluster.remote().map(RemoteAccess::files);
+      return cluster.remote().flatMap(RemoteAccess::files);
     }
 
     Config node = ConfigFiles.parseIfThere(cluster.places().get(0).configFile()).resolve();

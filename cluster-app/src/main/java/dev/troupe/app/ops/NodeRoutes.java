@@ -1,6 +1,8 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -79,7 +81,16 @@ public final class NodeRoutes {
 
   /** The same, or the reason. */
   static JsonNode read(Place node, String path, Duration limit) throws IOException {
-    HttpURLConnection http = openWithoutUser(node, path, limit);
+    boolean logsIn = node.remote().filter(RemoteAccess::isLogin).isPresent();
+    HttpURLConnection http = logsIn ? open(node, path, limit) : openWithoutUser(node, path, limit);
+    if (logsIn && http.getResponseCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+      try (InputStream refusal = http.getErrorStream()) {
+        throw new CommandFailure(
+            ExitCode.FAILED,
+            "the cluster refuses this login: %s; ask an administrator for a new one"
+                .formatted(Json.MAPPER.readTree(refusal).path("error").asText()));
+      }
+    }
     try (InputStream body = http.getInputStream()) {
       if (http.getResponseCode() != HttpURLConnection.HTTP_OK) {
         throw new IOException("status " + http.getResponseCode());

@@ -23,9 +23,26 @@ import org.apache.pekko.annotation.InternalApi;
  * No call is repeated, since it may have had its effect.
  */
 @InternalApi
-public record ServiceClient(Place node, String role) {
+public record ServiceClient(Place node, String role, Duration silence) {
   /** A node at work writes a line several times a second. */
   private static final Duration SILENCE = Duration.ofMinutes(1);
+
+  public ServiceClient(Place node, String role) {
+    this(node, role, SILENCE);
+  }
+
+  /** The cause of a failure that the node has answered. */
+  public static final class Refused extends Exception {
+    private static final long serialVersionUID = 1;
+
+    /** HTTP's. */
+    public final int status;
+
+    Refused(int status) {
+      super("status " + status);
+      this.status = status;
+    }
+  }
 
   /** Writes a request's body. */
   @FunctionalInterface
@@ -85,7 +102,7 @@ public record ServiceClient(Place node, String role) {
    */
   public Answer open(String path, long length, Body body, Consumer<JsonNode> progress)
       throws IOException {
-    HttpURLConnection http = NodeRoutes.open(node, path, SILENCE);
+    HttpURLConnection http = NodeRoutes.open(node, path, silence);
     new RouteSecret(node.data(), role)
         .read()
         .ifPresent(secret -> http.setRequestProperty(RouteSecret.HEADER, secret));
@@ -155,6 +172,7 @@ public record ServiceClient(Place node, String role) {
           case HttpURLConnection.HTTP_UNAVAILABLE -> ExitCode.DEGRADED;
           default -> ExitCode.FAILED;
         },
-        why);
+        why,
+        new Refused(status));
   }
 }

@@ -83,7 +83,6 @@ public @interface ServiceSpec {
   @InternalApi
   enum Rights {
     NONE,
-    READ,
     WRITE,
     FOLDERS
   }

@@ -1,10 +1,13 @@
 package dev.troupe.app.options;
 
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ops.AdminFile;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.LoginFile;
 import dev.troupe.app.ops.PortSearch;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -87,13 +90,17 @@ public final class ClusterOptions {
 
   /**
    * The same for commands that do no harm: where neither folder nor port was given and the usual
-   * folder has no cluster, the one that answers at the usual ports; and where no cluster of {@code
-   * up} has the ports, the node that runs alone on this machine.
+   * folder has no cluster, that of the kept login, or else the one that answers at the usual ports;
+   * and where no cluster of {@code up} has the ports, the node that runs alone on this machine.
    */
   Optional<KnownCluster> findOrGuess() {
     Optional<KnownCluster> found = find();
     if (found.isPresent() || data != null) {
       return found;
+    }
+    Path login = LoginFile.usualFolder().resolve(LoginFile.KEPT);
+    if (basePort == null && Files.exists(login)) {
+      return AdminFile.cluster(login);
     }
     PortSearch ports = search(basePort == null ? usualPort : basePort);
     return ports.cluster().or(ports::alone);

@@ -18,7 +18,7 @@ final class ConfigOption {
       paramLabel = "FILE",
       description =
           "Use the local node that runs with this configuration file; or, from any machine, "
-              + "the cluster of this administrator's folder of `troupe init`.")
+              + "the cluster of this administrator's folder of `troupe init`, or of this folder of `troupe login`.")
   private Path file;
 
   private KnownCluster found;

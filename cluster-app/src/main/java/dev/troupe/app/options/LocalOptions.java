@@ -7,6 +7,7 @@ import dev.troupe.app.ops.NodeFile;
 import dev.troupe.app.ops.RemoteAccess;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.net.LaneSettings;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Mixin;
@@ -53,7 +54,12 @@ public final class LocalOptions {
 
   /** The files for TLS, if an administrator's folder names the cluster. */
   public Optional<LaneSettings.Tls> administratorTls() {
-    return config.cluster(cluster).flatMap(KnownCluster::remote).map(RemoteAccess::files);
+    return config.cluster(cluster).flatMap(KnownCluster::remote).flatMap(RemoteAccess::files);
+  }
+
+  /** The cluster's authority, if the command comes from another machine. */
+  public Optional<Path> authority() {
+    return find().flatMap(KnownCluster::remote).map(RemoteAccess::ca);
   }
 
   /** The one that was named; see {@link ClusterOptions#find}. */

@@ -81,17 +81,18 @@ public final class StoreOptions {
     Duration limit = Duration.ofSeconds(timeoutSeconds);
     if (isRemote()) {
       Optional<KnownCluster> named = config.cluster(cluster);
-      return new StoreClient(List.of(address(node)), password(named), tls(), limit);
+      return new StoreClient(List.of(address(node)), password(named), tls(named), limit);
     }
     KnownCluster found = localCluster();
     List<Place> places = new ArrayList<>(found.places());
     Optional<String> given = password(Optional.of(found));
     if (given.isEmpty()
         && places.stream().anyMatch(it -> CommandUser.ofNode(it.data()).isPresent())) {
-      return new StoreClient(endpoints(places), tls(), limit, asked -> ownSecret(places, asked));
+      return new StoreClient(
+          endpoints(places), tls(Optional.of(found)), limit, asked -> ownSecret(places, asked));
     }
     places.addAll(found.elsewhere());
-    return new StoreClient(endpoints(places), given, tls(), limit);
+    return new StoreClient(endpoints(places), given, tls(Optional.of(found)), limit);
   }
 
   private static Optional<String> ownSecret(List<Place> places, Endpoint asked) {
@@ -138,7 +139,8 @@ public final class StoreOptions {
         .or(() -> Optional.ofNullable(System.getenv(PASSWORD)))
         .or(
             () ->
-                secret(config.file().map(CommandUser::named).orElseGet(CommandUser::ofEnvironment)))
+                secret(
+                    settings(found).map(CommandUser::named).orElseGet(CommandUser::ofEnvironment)))
         .or(
             () ->
                 found
@@ -147,11 +149,22 @@ public final class StoreOptions {
         .filter(text -> !text.isEmpty());
   }
 
-  private Optional<ClientTls> tls() {
+  /** The file of --config, or that of the kept login. */
+  private Optional<Path> settings(Optional<KnownCluster> found) {
+    return config
+        .file()
+        .or(
+            () ->
+                found
+                    .filter(it -> it.remote().isPresent())
+                    .map(it -> it.places().get(0).configFile()));
+  }
+
+  private Optional<ClientTls> tls(Optional<KnownCluster> found) {
     if (trust.cacert == null) {
       return trust.tls
           ? Optional.of(ClientTls.ofSystem())
-          : config.file().flatMap(NodeTls::ofRedisPorts);
+          : settings(found).flatMap(NodeTls::ofRedisPorts);
     }
     try {
       return Optional.of(ClientTls.trusting(trust.cacert));

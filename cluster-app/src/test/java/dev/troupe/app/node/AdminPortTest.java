@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -42,9 +43,15 @@ class AdminPortTest {
     String init = "init 127.0.0.1 --with s3 --base-port " + Ports.freeBase(1);
     InitTest.run(0, init, "--out", top);
     InitTest.run(0, init, "--out", top.resolve("other"));
+    node = startNode(top);
+    cluster = AdminFile.cluster(top.resolve("admin/admin.conf")).orElseThrow();
+  }
+
+  /** Runs the only node of a folder of {@code init} in this JVM, and waits until it is well. */
+  static NodeRuntime startNode(Path top) throws Exception {
     Config config = NodeConfig.load(top.resolve("n1/node.conf"));
     CompletableFuture<Void> serves = new CompletableFuture<>();
-    node =
+    NodeRuntime node =
         new NodeRuntime(
             config, NodeSettings.of(config), AllServices::start, () -> serves.complete(null));
     new Thread(
@@ -57,8 +64,9 @@ class AdminPortTest {
             })
         .start();
     serves.get(3, TimeUnit.MINUTES);
-    cluster = AdminFile.cluster(top.resolve("admin/admin.conf")).orElseThrow();
+    KnownCluster cluster = AdminFile.cluster(top.resolve("admin/admin.conf")).orElseThrow();
     NodesInThisJvm.await(() -> new ClusterView(new StatusClient().ask(cluster)).exitCode() == 0);
+    return node;
   }
 
   @AfterAll
@@ -93,19 +101,13 @@ class AdminPortTest {
   }
 
   @Test
-  void aClientWithoutACertificateGetsNoAnswer() throws IOException {
+  void withoutACertificateEveryRouteNeedsALogin() throws IOException {
     ClientTls tls = ClientTls.trusting(top.resolve("admin/ca.pem"));
-    String answer;
-    try {
-      answer =
-          get(
-              tls.connect(Place.LOOPBACK, cluster.remote().orElseThrow().port(), LIMIT, LIMIT),
-              "localhost",
-              "");
-    } catch (IOException refused) {
-      answer = "";
+    int port = cluster.remote().orElseThrow().port();
+    for (String path : List.of("/status", "/nodes", "/metrics", "/health", "/", "/gfs/stat")) {
+      assertThat(get(tls.connect(Place.LOOPBACK, port, LIMIT, LIMIT), path, "localhost", ""))
+          .startsWith("HTTP/1.1 401");
     }
-    assertThat(answer).isEmpty();
   }
 
   @Test
@@ -136,10 +138,17 @@ class AdminPortTest {
   }
 
   private static String get(Socket socket, String host, String headers) throws IOException {
+    return get(socket, "/page/cluster/nodes", host, headers);
+  }
+
+  private static String get(Socket socket, String path, String host, String headers)
+      throws IOException {
     try (socket) {
       socket.setSoTimeout((int) LIMIT.toMillis());
       String request =
-          "GET /page/cluster/nodes HTTP/1.1\r\nHost: "
+          "GET "
+              + path
+              + " HTTP/1.1\r\nHost: "
               + host
               + "\r\nConnection: close\r\n"
               + headers

@@ -49,19 +49,13 @@ class UsersNodeTest {
     up(1, "store, gfs, zookeeper");
     assertThat(status("POST /users/change")).isEqualTo(403);
     assertThat(status("GET /page/panels")).isEqualTo(200);
-    assertThat(troupe.run(2, "users", "add", "x", "--write", "mapreduce")).contains("--admin");
+    assertThat(troupe.run(2, "users", "add", "x", "--write", "tx")).contains("--admin");
     assertThat(troupe.run(2, "users", "add", "x", "--read", "store:/a")).contains("folders");
     Credential admin = secret("add root --admin");
     Credential reader = secret("add ann --read zookeeper,gfs:/ann");
 
     for (String route :
-        new String[] {
-          "POST /members",
-          "POST /shards",
-          "POST /users/list",
-          "GET /commands/snap",
-          "GET /page/files/path?path=/"
-        }) {
+        new String[] {"POST /members", "POST /shards", "POST /users/list", "GET /commands/snap"}) {
       assertThat(status(route)).as(route).isEqualTo(401);
       assertThat(status(route, basic(reader))).as(route).isEqualTo(403);
       assertThat(status(route, basic(admin))).as(route).isNotIn(401, 403);
@@ -74,6 +68,9 @@ class UsersNodeTest {
           .isEqualTo(200);
     }
     assertThat(status("GET /", basic(new Credential("root", reader.secret())))).isEqualTo(401);
+    assertThat(status("GET /page/files/path?path=/")).isEqualTo(401);
+    assertThat(status("GET /page/files/path?path=/", basic(reader))).isEqualTo(200);
+    assertThat(status("GET /page/files/path?path=/bob", basic(reader))).isEqualTo(400);
     assertThat(status("GET /metrics")).isEqualTo(200);
     troupe.run(0, "kv", "put", "a", "b");
     troupe.run(0, "zk", "ls", "/");

@@ -62,7 +62,7 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client)
     Supplier<CompletionStage<JobStatus>> begin =
         () -> {
           KeyedWork work = named.get();
-          Optional<JobStatus> joined = work.join(this);
+          Optional<JobStatus> joined = work.join(this, Optional.empty());
           if (joined.isPresent()) {
             return CompletableFuture.completedFuture(joined.get());
           }

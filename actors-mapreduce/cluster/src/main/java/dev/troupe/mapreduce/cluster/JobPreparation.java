@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.cluster;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.JobClasses;
 import dev.troupe.mapreduce.task.KeySample;
 import dev.troupe.mapreduce.task.MapTask;
@@ -24,6 +25,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -31,17 +33,26 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class JobPreparation {
   private static final int LONGEST_NAME = 40;
+  private static final int LONGEST_WITH_OWNER = 47;
 
   private JobPreparation() {}
 
   /** An id of letters and digits, whatever the job's class may be called. */
   public static String newId(String className) {
+    return newId(Optional.empty(), className);
+  }
+
+  /** An id of the owner's. It leaves room for the number of a chain's step. */
+  public static String newId(Optional<String> owner, String className) {
+    String prefix = JobOwner.prefix(owner);
+    int longest = Math.min(LONGEST_NAME, LONGEST_WITH_OWNER - prefix.length());
     String name = className.substring(className.lastIndexOf('.') + 1);
     String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-    return "%s-%016x"
-        .formatted(
-            plain.substring(0, Math.min(LONGEST_NAME, plain.length())),
-            new SecureRandom().nextLong());
+    return prefix
+        + "%s-%016x"
+            .formatted(
+                plain.substring(0, Math.min(longest, plain.length())),
+                new SecureRandom().nextLong());
   }
 
   /**

@@ -38,9 +38,19 @@ import org.slf4j.LoggerFactory;
  */
 @InternalApi
 public record JobSubmission(
-    JobFiles files, Registry registry, JobLoader loader, JobAttachments attachments) {
+    JobFiles files,
+    Registry registry,
+    JobLoader loader,
+    JobAttachments attachments,
+    Optional<String> owner) {
 
   private static final long CLEAN_UP_SECONDS = 10;
+
+  /** For an administrator. */
+  public JobSubmission(
+      JobFiles files, Registry registry, JobLoader loader, JobAttachments attachments) {
+    this(files, registry, loader, attachments, Optional.empty());
+  }
 
   /** Waits for a job of a chain. */
   public interface Watch {
@@ -70,7 +80,7 @@ public record JobSubmission(
       String output,
       Map<String, String> parameters,
       UnaryOperator<JobSpec> adjust) {
-    String id = JobPreparation.newId(job.getClass().getName());
+    String id = JobPreparation.newId(owner, job.getClass().getName());
     String folder = JobPaths.folder(id);
     JobSpec spec = adjust.apply(describe(job, inputs, output, parameters, folder));
     return new Prepared(id, uploaded(folder, () -> withBounds(spec)));
@@ -85,7 +95,7 @@ public record JobSubmission(
     if (!output.startsWith("/")) {
       throw new InvalidJobException("the output must be the path of a folder, not " + output);
     }
-    String id = JobPreparation.newId(chain.getName());
+    String id = JobPreparation.newId(owner, chain.getName());
     String folder = ChainJob.folder(id);
     JobSpec spec =
         DriverTask.describeChain(
@@ -146,7 +156,7 @@ public record JobSubmission(
     }
     String name = chain.getClass().getName();
     // Tasks know a chain's step by this prefix.
-    String folder = JobPaths.folder("_temporary-" + JobPreparation.newId(name));
+    String folder = JobPaths.folder("_temporary-" + JobPreparation.newId(owner, name));
     ChainOutput table = new ChainOutput(files, folder, target, inputs, parameters);
     table.checkFree();
     FolderLease lease = FolderLease.hold(files, folder, FolderLease.RENEWAL);
@@ -183,6 +193,7 @@ public record JobSubmission(
       table.check(spec);
       String id =
           JobPreparation.newId(
+              owner,
               PipelineStage.is(spec) ? spec.name().split(":", 2)[0] : job.getClass().getName());
       JobStatus begun = await(registry.submit(id, spec));
       try {

@@ -54,7 +54,7 @@ public record KeyedWork(Map<String, String> parameters) {
    * its upload, and the inputs that finished work does not need. The registry decides again when
    * the job comes.
    */
-  public Optional<JobStatus> join(JobSubmission.Registry registry) {
+  public Optional<JobStatus> join(JobSubmission.Registry registry, Optional<String> owner) {
     if (!parameters.containsKey(JobKey.NAME)) {
       return Optional.empty();
     }
@@ -63,7 +63,7 @@ public record KeyedWork(Map<String, String> parameters) {
             .withInputs(List.of())
             .withParameters(parameters);
     try {
-      String id = JobPreparation.newId("key");
+      String id = JobPreparation.newId(owner, "key");
       return Optional.of(registry.submit(id, question).toCompletableFuture().join());
     } catch (CompletionException e) {
       if (e.getCause() instanceof JobRefusedException no && no.getMessage().equals(JobKey.UNUSED)) {

@@ -191,6 +191,12 @@ public final class MapReduceNode implements Extension {
     return worker.map(WorkerHost::status);
   }
 
+  /** Why this member's worker takes no tasks of users' jobs; empty if it does, or there is none. */
+  @InternalApi
+  public String whyNoSandbox() {
+    return worker.map(WorkerHost::whyNoSandbox).orElse("");
+  }
+
   /** Its actors below {@code /system} that never end, for a check of health. */
   @InternalApi
   public List<String> actors() {

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.scratch.JobProcesses;
 import dev.troupe.mapreduce.streaming.StreamingJob;
 import dev.troupe.mapreduce.task.AttemptId;
@@ -19,18 +20,23 @@ import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.child.ChildSettings;
 import dev.troupe.mapreduce.task.child.ClassPath;
 import dev.troupe.mapreduce.task.child.ProcessTaskRunner;
+import dev.troupe.mapreduce.task.sandbox.SandboxSettings;
+import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.mapreduce.worker.TaskLogFolder;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** Runs each task where the settings allow it. Until the first one it has no thread. */
 final class MemberRunner implements TaskRunner {
@@ -44,6 +50,7 @@ final class MemberRunner implements TaskRunner {
   private final Path folder;
   private final Duration keepWarm;
   private final TaskLogFolder logs;
+  private final Sandboxes sandboxes;
   private volatile TaskRunner childJvms;
   private TaskRunner ownJvm;
   private boolean closed;
@@ -57,6 +64,12 @@ final class MemberRunner implements TaskRunner {
     this.folder = folder;
     this.keepWarm = ChildSettings.keepWarm(system.settings().config());
     this.logs = logs;
+    this.sandboxes =
+        new Sandboxes(
+            SandboxSettings.of(system.settings().config()),
+            folder.getParent(),
+            Users.get(system),
+            system.dispatchers().lookup(DispatcherSelector.blocking()));
     ProcessTaskRunner.cleanUp(folder);
   }
 
@@ -72,16 +85,17 @@ final class MemberRunner implements TaskRunner {
 
   @Override
   public CompletionStage<MapResult> map(MapTask task, Consumer<TaskProgress> progress) {
-    return run(task.job(), task.jar().isPresent(), runner -> runner.map(task, progress));
+    return run(task.id(), task.job(), task.jar().isPresent(), runner -> runner.map(task, progress));
   }
 
   @Override
   public CompletionStage<ReduceResult> reduce(ReduceTask task, Consumer<TaskProgress> progress) {
-    return run(task.job(), task.jar().isPresent(), runner -> runner.reduce(task, progress));
+    return run(
+        task.id(), task.job(), task.jar().isPresent(), runner -> runner.reduce(task, progress));
   }
 
   private synchronized <T> CompletionStage<T> run(
-      JobSpec job, boolean hasJar, Function<TaskRunner, CompletionStage<T>> task) {
+      AttemptId id, JobSpec job, boolean hasJar, Function<TaskRunner, CompletionStage<T>> task) {
     // A program is the submitter's code, as a jar is.
     boolean bringsCode = hasJar || StreamingJob.runsPrograms(job);
     if (closed) {
@@ -96,7 +110,10 @@ final class MemberRunner implements TaskRunner {
       return failed(Fault.Kind.BAD_JOB, "a pipeline brings its functions" + NO_JARS);
     }
     try {
-      boolean here = !bringsCode && allowed.classPathJobs() == ClassPathJobs.OWN_JVM;
+      boolean here =
+          !bringsCode
+              && JobOwner.of(id.job()).isEmpty()
+              && allowed.classPathJobs() == ClassPathJobs.OWN_JVM;
       return task.apply(here ? ownJvm() : childJvms());
     } catch (IOException e) {
       return failed(Fault.Kind.DISK, "no JVM can be started for the task: " + e);
@@ -111,7 +128,12 @@ final class MemberRunner implements TaskRunner {
     if (childJvms == null) {
       childJvms =
           new ProcessTaskRunner(
-              folder, settings, classPath, keepWarm, (attempt, own) -> logs.open(attempt));
+              folder,
+              settings,
+              classPath,
+              keepWarm,
+              (attempt, own) -> logs.open(attempt),
+              Optional.of(sandboxes));
     }
     return childJvms;
   }
@@ -137,6 +159,11 @@ final class MemberRunner implements TaskRunner {
   public boolean isCold() {
     return allowed.classPathJobs() != ClassPathJobs.OWN_JVM
         && (childJvms == null || childJvms.isCold());
+  }
+
+  @Override
+  public String whyNoSandbox() {
+    return sandboxes.trouble();
   }
 
   private List<TaskRunner> open() {

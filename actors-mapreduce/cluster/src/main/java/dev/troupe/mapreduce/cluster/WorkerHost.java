@@ -114,6 +114,10 @@ final class WorkerHost {
                 Duration.ofMillis(200), Duration.ofSeconds(10), 0.2));
   }
 
+  String whyNoSandbox() {
+    return runner.whyNoSandbox();
+  }
+
   WorkerStatus status() {
     return status;
   }

@@ -4,6 +4,8 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.TaskProgress;
+import dev.troupe.mapreduce.task.TaskStatus;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -55,8 +57,9 @@ final class Attempt {
 
   /** It runs in this process from now on; false if it was ended before. */
   synchronized boolean runIn(ChildProcess process) {
-    process.status().reset();
-    signs = process.status().signs();
+    TaskStatus status = process.status();
+    status.reset();
+    signs = status.signs();
     child = process;
     awaitsJvm = !process.hasStarted();
     return verdict == null;
@@ -90,6 +93,13 @@ final class Attempt {
     ChildProcess running = running();
     if (running == null) {
       return;
+    }
+    try {
+      if (running.sandbox().isPresent()) {
+        running.sandbox().get().watchRing();
+      }
+    } catch (IOException e) {
+      end(running, Fault.Kind.DISK, "the task's output is given up: " + e);
     }
     boolean goesOn = running.status().signs() != signs;
     if (goesOn || (awaitsJvm && !running.status().hasBegun())) {

@@ -59,6 +59,8 @@ final class ChildCommand {
   /** Entries with a colon in their path, which {@code -cp} would cut in two. */
   private final List<String> addedLater;
 
+  private final List<Path> files = new ArrayList<>();
+
   /** With these entries before those of the node. */
   ChildCommand(List<Path> classPath) {
     List<String> archive = classArchive();
@@ -79,6 +81,8 @@ final class ChildCommand {
             .collect(Collectors.partitioningBy(entry -> entry.contains(File.pathSeparator)));
     addedLater = entries.get(true);
     options.addAll(archive);
+    entries.values().forEach(some -> some.forEach(entry -> files.add(Path.of(entry))));
+    archive.stream().limit(1).forEach(it -> files.add(Path.of(it.substring(ARCHIVE.length()))));
     options.addAll(CompilerHints.options());
     if (hasHugePages()) {
       options.add("-XX:+UseTransparentHugePages"); // sorting reads all over its buffer
@@ -94,6 +98,11 @@ final class ChildCommand {
         .map(option -> Path.of(option.substring(ARCHIVE.length())).toAbsolutePath())
         .map(archive -> List.of(ARCHIVE + archive, "-Xlog:cds*=off,class+path=off"))
         .orElse(List.of());
+  }
+
+  /** The class path and the archive. */
+  List<Path> files() {
+    return files;
   }
 
   private static boolean hasHugePages() {

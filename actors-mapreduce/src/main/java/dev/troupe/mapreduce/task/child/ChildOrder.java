@@ -72,4 +72,12 @@ record ChildOrder(
     return new ChildOrder(
         Optional.empty(), Optional.empty(), Optional.of(why), settings, classPathJobs, work);
   }
+
+  ChildOrder with(MapTask task) {
+    return new ChildOrder(Optional.of(task), reduce, giveUp, settings, classPathJobs, work);
+  }
+
+  ChildOrder with(ReduceTask task) {
+    return new ChildOrder(map, Optional.of(task), giveUp, settings, classPathJobs, work);
+  }
 }

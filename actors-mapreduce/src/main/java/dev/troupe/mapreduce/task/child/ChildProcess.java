@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.task.child;
 import dev.troupe.mapreduce.scratch.FileBytes;
 import dev.troupe.mapreduce.scratch.ShortPath;
 import dev.troupe.mapreduce.task.TaskStatus;
+import dev.troupe.mapreduce.task.sandbox.Sandbox;
+import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
@@ -10,18 +12,27 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 
 /** A child JVM as its node sees it. It runs one task at a time. */
 final class ChildProcess {
 
+  /** Begins the name of a sandboxed JVM's folder. */
+  static final String SANDBOX = "sandbox-";
+
   private static final String TEMPORARY = "tmp";
+
+  /** Of a sandboxed JVM's answer, whose counters and trace travel in the worker's reports. */
+  private static final int MOST_ANSWER_BYTES = 1 << 20;
 
   private final ProcessGroup group;
   private final Path folder;
   private final int heapMegabytes;
-  private final TaskStatus status;
+  private final Supplier<TaskStatus> status;
+  private final Optional<SandboxedChild> sandboxed;
   private final ChildSocket socket;
   private final FutureTask<SocketChannel> connection;
   private Frames.Reader<ChildAnswer> answers;
@@ -30,13 +41,19 @@ final class ChildProcess {
   private boolean rehearsed;
 
   private ChildProcess(
-      ProcessGroup group, Path folder, int heapMegabytes, TaskStatus status, ChildSocket socket) {
+      ProcessGroup group,
+      Path folder,
+      int heapMegabytes,
+      Supplier<TaskStatus> status,
+      ChildSocket socket,
+      Optional<Sandbox> sandbox) {
     this.group = group;
     this.folder = folder;
     this.heapMegabytes = heapMegabytes;
     this.status = status;
     this.socket = socket;
     this.connection = new FutureTask<>(socket::accept);
+    this.sandboxed = sandbox.map(it -> new SandboxedChild(it, group.leader()));
   }
 
   /**
@@ -44,26 +61,49 @@ final class ChildProcess {
    *
    * @param warmUp whether it has time to load the engine's classes before its first task
    */
-  static ChildProcess start(ChildCommand command, int heapMegabytes, boolean warmUp, Path parent)
+  static ChildProcess start(
+      ChildCommand command,
+      ChildDemand demand,
+      boolean warmUp,
+      Path parent,
+      Optional<Sandboxes> sandboxes)
       throws IOException {
-    Path folder = Files.createTempDirectory(parent, "child-"); // with mode 700
+    boolean confined = demand.user().isPresent();
+    if (confined && (sandboxes.isEmpty() || ProcessGroup.NEW_SESSION.isEmpty())) {
+      throw new IOException("a user's job needs a sandbox, in a session of its own");
+    }
+    int heap = demand.heapMegabytes();
+    Path folder = Files.createTempDirectory(parent, confined ? SANDBOX : "child-"); // with mode 700
     ChildSocket socket = null;
+    Optional<Sandbox> sandbox = Optional.empty();
     try {
-      Path temporary = ShortPath.to(Files.createDirectory(folder.resolve(TEMPORARY)));
-      Path statusFile = Files.write(folder.resolve("status"), new byte[TaskStatus.BYTES]);
-      TaskStatus status = map(statusFile);
       socket = ChildSocket.open(folder);
-      ProcessBuilder builder =
-          command.builder(heapMegabytes, warmUp, temporary, statusFile, socket.path());
+      ProcessBuilder builder;
+      Supplier<TaskStatus> status;
+      if (confined) {
+        sandbox = Optional.of(sandboxes.get().create(folder, demand.network()));
+        status = sandbox.get()::status;
+        builder = command.builder(heap, warmUp, Sandbox.TEMPORARY, Sandbox.STATUS, Sandbox.SOCKET);
+        sandbox.get().confine(builder, command.files(), socket.path());
+      } else {
+        Path temporary = ShortPath.to(Files.createDirectory(folder.resolve(TEMPORARY)));
+        Path statusFile = Files.write(folder.resolve("status"), new byte[TaskStatus.BYTES]);
+        TaskStatus mapped = map(statusFile);
+        status = () -> mapped;
+        builder = command.builder(heap, warmUp, temporary, statusFile, socket.path());
+      }
       ProcessGroup group = ProcessGroup.start(builder, ProcessGroup.NEW_SESSION);
       group.leader().getOutputStream().close(); // a program that inherits it must not wait for it
-      ChildProcess child = new ChildProcess(group, folder, heapMegabytes, status, socket);
+      ChildProcess child = new ChildProcess(group, folder, heap, status, socket, sandbox);
       ProcessTaskRunner.daemon(child.connection, "troupe-task-start").start();
       var unused = group.leader().onExit().thenRun(socket::close);
       return child;
     } catch (IOException e) {
       if (socket != null) {
         socket.close();
+      }
+      if (sandbox.isPresent()) {
+        sandbox.get().close();
       }
       Folders.delete(folder);
       throw e;
@@ -83,7 +123,22 @@ final class ChildProcess {
   }
 
   TaskStatus status() {
-    return status;
+    return status.get();
+  }
+
+  /** A JVM serves either administrators or one user, the first whose task it gets. */
+  boolean suits(ChildDemand demand) {
+    return heapMegabytes == demand.heapMegabytes()
+        && sandboxed.map(it -> it.suits(demand)).orElse(demand.user().isEmpty());
+  }
+
+  ChildProcess claim(ChildDemand demand) {
+    sandboxed.ifPresent(it -> it.claim(demand.user().orElseThrow()));
+    return this;
+  }
+
+  Optional<Sandbox> sandbox() {
+    return sandboxed.map(SandboxedChild::sandbox);
   }
 
   /** From now on what it prints goes to this log; more than the limit ends it. */
@@ -93,6 +148,11 @@ final class ChildProcess {
 
   /** Has a task run, and waits for its end. Fails if the process ends, or talks nonsense. */
   ChildAnswer run(ChildOrder order) throws IOException {
+    connect();
+    return sandboxed.isPresent() ? sandboxed.get().run(order, this::exchange) : exchange(order);
+  }
+
+  private ChildAnswer exchange(ChildOrder order) throws IOException {
     send(order);
     listening = true;
     ChildAnswer answer = answers.read();
@@ -113,12 +173,17 @@ final class ChildProcess {
   }
 
   private void send(ChildOrder order) throws IOException {
+    connect();
+    orders.write(order);
+  }
+
+  private void connect() throws IOException {
     if (orders == null) {
       SocketChannel channel = channel();
       orders = new Frames.Writer<>(channel, ChildOrder.class);
       answers = new Frames.Reader<>(channel, ChildAnswer.class);
+      sandboxed.ifPresent(any -> answers.limitTo(MOST_ANSWER_BYTES));
     }
-    orders.write(order);
   }
 
   private SocketChannel channel() throws IOException {
@@ -158,14 +223,21 @@ final class ChildProcess {
    * from a JVM that goes on, as static fields of the job may refer to them.
    */
   boolean isClean() {
+    if (sandboxed.isPresent()) {
+      return sandboxed.get().isClean();
+    }
     String[] files = folder.resolve(TEMPORARY).toFile().list();
     return files != null && files.length == 0 && !group.hasPrograms();
   }
 
   /** The bytes in its folder, and in the unlinked files that it and its programs keep open. */
   long temporaryBytes() {
-    FileBytes bytes = new FileBytes().addFolder(folder);
-    group.members().forEach(process -> bytes.addUnlinked(process.pid(), folder));
+    FileBytes bytes =
+        sandbox().map(Sandbox::bytes).orElseGet(() -> new FileBytes().addFolder(folder));
+    sandboxed
+        .map(SandboxedChild::processes)
+        .orElseGet(group::members)
+        .forEach(process -> bytes.addUnlinked(process.pid(), folder));
     return bytes.sum();
   }
 
@@ -192,6 +264,9 @@ final class ChildProcess {
       channel().close();
     } catch (IOException neverConnected) {
       // Then there is nothing to close.
+    }
+    if (sandboxed.isPresent()) {
+      sandboxed.get().close();
     }
     Folders.delete(folder);
   }

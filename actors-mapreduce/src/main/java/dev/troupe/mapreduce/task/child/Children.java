@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce.task.child;
 
 import dev.troupe.mapreduce.scratch.JobProcesses;
+import dev.troupe.mapreduce.task.sandbox.Sandbox;
+import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +43,7 @@ final class Children implements JobProcesses {
   private final ChildCommand command;
   private final Duration keepIdle;
   private final Duration keepWarm;
+  private final Optional<Sandboxes> sandboxes;
   private final List<Idle> idle = new ArrayList<>();
 
   /** The job of each JVM that runs a task, or has loaded a job's classes. */
@@ -56,10 +59,16 @@ final class Children implements JobProcesses {
   private int busyAndWarm;
   private int mostBusy;
   private long lastBusy;
-  private int lastHeapMegabytes;
+  private ChildDemand lastDemand;
   private boolean closed;
 
-  Children(Path folder, ChildCommand command, Duration keepIdle, Duration keepWarm) {
+  Children(
+      Path folder,
+      ChildCommand command,
+      Duration keepIdle,
+      Duration keepWarm,
+      Optional<Sandboxes> sandboxes) {
+    this.sandboxes = sandboxes;
     this.folder = folder;
     this.command = command;
     this.keepIdle = keepIdle;
@@ -72,19 +81,18 @@ final class Children implements JobProcesses {
   }
 
   /** One of this {@link #owner}, else a warm one, else a new one. */
-  ChildProcess take(Optional<String> owner, int heapMegabytes) throws IOException {
+  ChildProcess take(Optional<String> owner, ChildDemand demand) throws IOException {
     synchronized (this) {
       count(owner, 1);
-      lastHeapMegabytes = heapMegabytes;
-      Optional<Idle> found =
-          find(owner, heapMegabytes).or(() -> find(Optional.empty(), heapMegabytes));
+      lastDemand = demand;
+      Optional<Idle> found = find(owner, demand).or(() -> find(Optional.empty(), demand));
       if (found.isPresent()) {
         idle.remove(found.get());
-        return found.get().child;
+        return found.get().child.claim(demand);
       }
     }
     try {
-      return ChildProcess.start(command, heapMegabytes, false, folder);
+      return ChildProcess.start(command, demand, false, folder, sandboxes).claim(demand);
     } catch (IOException e) {
       count(owner, -1);
       throw e;
@@ -99,9 +107,9 @@ final class Children implements JobProcesses {
   }
 
   /** The one that has worked last, so that the others can expire. */
-  private Optional<Idle> find(Optional<String> owner, int heapMegabytes) {
+  private Optional<Idle> find(Optional<String> owner, ChildDemand demand) {
     return idle.stream()
-        .filter(one -> one.job.equals(owner) && one.child.heapMegabytes() == heapMegabytes)
+        .filter(one -> one.job.equals(owner) && one.child.suits(demand))
         .filter(one -> one.child.isAlive())
         .reduce((first, last) -> last);
   }
@@ -169,15 +177,18 @@ final class Children implements JobProcesses {
       return;
     }
     underWay.remove(job);
-    end(
-        one ->
-            isWarm(one)
-                ? one.child.heapMegabytes() != lastHeapMegabytes
-                : one.job.get().equals(job));
+    end(one -> isWarm(one) ? !one.child.suits(lastDemand) : one.job.get().equals(job));
     try {
+      forgetFiles(job);
       while (startWarmOne()) {}
     } catch (IOException e) {
       LOG.warn("No JVM can be started for the next job: {}", e.toString());
+    }
+  }
+
+  private synchronized void forgetFiles(String job) throws IOException {
+    for (Sandbox sandbox : idle.stream().flatMap(one -> one.child.sandbox().stream()).toList()) {
+      sandbox.forget(job);
     }
   }
 
@@ -186,7 +197,7 @@ final class Children implements JobProcesses {
     if (closed || keepWarm.isZero() || warm >= mostBusy) {
       return false;
     }
-    ChildProcess child = ChildProcess.start(command, lastHeapMegabytes, true, folder);
+    ChildProcess child = ChildProcess.start(command, lastDemand, true, folder, sandboxes);
     return idle.add(new Idle(Optional.empty(), child, System.nanoTime() + keepWarm.toNanos()));
   }
 

@@ -18,7 +18,8 @@ public final class Frames {
   /** So that anything else that gets into it is known for what it is. */
   private static final int MARK = 0x74726f75;
 
-  private static final int MOST = 64 << 20;
+  /** Bytes of one message. */
+  public static final int MOST = 64 << 20;
 
   private static final int HEAD = 2 * Integer.BYTES;
 
@@ -54,6 +55,7 @@ public final class Frames {
   public static final class Reader<T> {
     private final ReadableByteChannel in;
     private final Codec<T> codec;
+    private int most = MOST;
 
     public Reader(ReadableByteChannel in, Class<T> type) {
       this(in, Codecs.<T>of(type));
@@ -74,7 +76,9 @@ public final class Frames {
       ByteBuffer head = next(HEAD);
       int mark = head.getInt(0);
       int length = mark == MARK ? head.getInt(Integer.BYTES) : -1;
-      if (length < 0 || length > MOST) {
+      if (length > most && length <= MOST) {
+        throw new BreachException("its message has more than " + most + " bytes", null);
+      } else if (length < 0 || length > MOST) {
         throw new BreachException("%08x is no beginning of a message".formatted(mark), null);
       }
       byte[] bytes = next(length).array();
@@ -83,6 +87,10 @@ public final class Frames {
       } catch (RuntimeException e) {
         throw new BreachException("a message cannot be read: " + e, e);
       }
+    }
+
+    void limitTo(int bytes) {
+      most = bytes;
     }
 
     private ByteBuffer next(int length) throws IOException {

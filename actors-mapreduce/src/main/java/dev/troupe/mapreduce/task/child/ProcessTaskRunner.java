@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.child;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.scratch.JobProcesses;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
@@ -12,6 +13,8 @@ import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.child.ChildOrder.Work;
+import dev.troupe.mapreduce.task.sandbox.Sandboxes;
+import dev.troupe.mapreduce.task.sandbox.UntrustedFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -60,6 +63,7 @@ public final class ProcessTaskRunner implements TaskRunner {
   private final boolean classPathJobs;
   private final Logs logs;
   private final Children children;
+  private final Optional<Sandboxes> sandboxes;
   private volatile boolean cold = true;
   private volatile Work lastWork = Work.TEXT;
   private final Map<AttemptId, Attempt> attempts = new ConcurrentHashMap<>();
@@ -96,6 +100,20 @@ public final class ProcessTaskRunner implements TaskRunner {
   public ProcessTaskRunner(
       Path folder, ChildSettings settings, List<Path> classPath, Duration keepWarm, Logs logs)
       throws IOException {
+    this(folder, settings, classPath, keepWarm, logs, Optional.empty());
+  }
+
+  /** Without sandboxes it fails the tasks of users' jobs. */
+  @InternalApi
+  public ProcessTaskRunner(
+      Path folder,
+      ChildSettings settings,
+      List<Path> classPath,
+      Duration keepWarm,
+      Logs logs,
+      Optional<Sandboxes> sandboxes)
+      throws IOException {
+    this.sandboxes = sandboxes;
     this.settings = settings;
     this.classPathJobs = !classPath.isEmpty();
     this.logs = logs;
@@ -104,7 +122,8 @@ public final class ProcessTaskRunner implements TaskRunner {
             Files.createDirectories(folder.toAbsolutePath()),
             new ChildCommand(classPath),
             settings.keepIdle(),
-            keepWarm);
+            keepWarm,
+            sandboxes);
   }
 
   private static OutputStream logInFolder(AttemptId attempt, Path folder) throws IOException {
@@ -118,6 +137,8 @@ public final class ProcessTaskRunner implements TaskRunner {
       for (Path file : Files.isDirectory(folder) ? Folders.list(folder) : List.<Path>of()) {
         if (file.getFileName().toString().matches("child-\\d+")) {
           Folders.delete(file);
+        } else if (file.getFileName().toString().matches(ChildProcess.SANDBOX + "\\d+")) {
+          UntrustedFiles.delete(file);
         }
       }
     } catch (IOException e) {
@@ -188,9 +209,12 @@ public final class ProcessTaskRunner implements TaskRunner {
     String job = attempt.id().job();
     Optional<String> pipeline = attempt.order().pipeline();
     Optional<String> owner = children.owner(pipeline.orElse(job), attempt.order().isBuiltIn());
+    Optional<String> user = JobOwner.of(job);
+    boolean network =
+        user.flatMap(name -> sandboxes.map(it -> it.allowsNetwork(name))).orElse(false);
     ChildProcess child;
     try {
-      child = children.take(owner, attempt.job().heapMegabytes());
+      child = children.take(owner, new ChildDemand(attempt.job().heapMegabytes(), user, network));
     } catch (IOException e) {
       return ChildAnswer.of(Fault.of(Fault.Kind.DISK, "no JVM can be started for the task: " + e));
     }

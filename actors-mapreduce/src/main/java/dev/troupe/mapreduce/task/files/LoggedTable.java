@@ -46,4 +46,9 @@ public record LoggedTable(String folder, String format, List<String> parts) {
                     : "Troupe does not read that log; export the table as plain Parquet",
                 InputListing.IGNORE_LOG));
   }
+
+  /** Whether a folder of this name may be the log of the folder above it. */
+  public static boolean isNameOfLog(String name) {
+    return LoggedTables.isNameOfLog(name);
+  }
 }

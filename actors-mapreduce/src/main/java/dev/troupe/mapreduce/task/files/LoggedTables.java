@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.files;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import java.io.IOException;
@@ -54,6 +55,10 @@ final class LoggedTables {
 
   LoggedTables(FileTree tree) {
     this.tree = tree;
+  }
+
+  static boolean isNameOfLog(String name) {
+    return LOGS.stream().anyMatch(log -> log.folder().equals(name));
   }
 
   /**
@@ -109,11 +114,12 @@ final class LoggedTables {
         .computeIfAbsent(path, tree::list)
         .thenApply(
             all -> all.stream().map(Entry::name).anyMatch(log.file().get().asMatchPredicate()))
-        // A local folder of that name above the input may be another user's.
+        // A folder of that name above the input may be another user's.
         .exceptionallyCompose(
             failure ->
                 failure.getCause() instanceof IOException
                         || failure.getCause() instanceof InvalidJobException
+                        || GfsException.isDenial(failure)
                     ? completedFuture(false)
                     : CompletableFuture.failedFuture(failure));
   }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.logged;
 
+import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
@@ -45,7 +46,7 @@ public interface LogSource {
             .exists(path)
             .exceptionallyCompose(
                 failure ->
-                    JobFilesException.isLasting(failure)
+                    JobFilesException.isLasting(failure) && !GfsException.isDenial(failure)
                         ? CompletableFuture.completedStage(false)
                         : CompletableFuture.failedStage(failure));
       }

@@ -156,7 +156,9 @@ class WarmChildrenTest {
   @Test
   void aJobThatHadNoTaskHereWarmsNoJvm() throws Exception {
     start(LONG);
-    new Children(folder.resolve("children"), new ChildCommand(List.of()), LONG, LONG).endJob("far");
+    new Children(
+            folder.resolve("children"), new ChildCommand(List.of()), LONG, LONG, Optional.empty())
+        .endJob("far");
 
     assertThat(jvms()).isEmpty();
   }
@@ -238,10 +240,12 @@ class WarmChildrenTest {
   void noJvmRehearsesWhileAJobRuns(boolean itsEndIsTold) throws Exception {
     start(LONG);
     Path parent = folder.resolve("children");
-    Children children = new Children(parent, new ChildCommand(List.of()), LONG, LONG);
+    Children children =
+        new Children(parent, new ChildCommand(List.of()), LONG, LONG, Optional.empty());
     ChildOrder order =
         ChildOrder.toRehearse(new EngineSettings(1 << 20, 2, false), ChildOrder.Work.TEXT);
-    ChildProcess busy = children.take(Optional.of("job"), 32);
+    ChildProcess busy =
+        children.take(Optional.of("job"), new ChildDemand(32, Optional.empty(), false));
     try {
       children.endJob("another");
       for (int look = 0; look < 200; look++) {

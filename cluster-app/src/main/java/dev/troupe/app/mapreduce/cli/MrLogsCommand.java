@@ -3,8 +3,7 @@ package dev.troupe.app.mapreduce.cli;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.gfs.GfsConnection;
-import dev.troupe.app.mapreduce.MapReduceConnection;
+import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.TaskLog;
 import dev.troupe.mapreduce.TaskLogs;
@@ -26,7 +25,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Prints the logs of a job's attempts, one after the other. */
 @Command(name = "logs", description = "Shows what a job's tasks have printed, also after its end.")
-final class MrLogsCommand extends MrBase {
+final class MrLogsCommand extends MrClientBase {
 
   @Parameters(index = "0", paramLabel = "JOB", description = "The job's id, as `mr list` shows it.")
   String job;
@@ -49,17 +48,16 @@ final class MrLogsCommand extends MrBase {
   }
 
   @Override
-  int speak(MapReduceConnection connection) throws IOException {
-    TaskLogs logs = connection.logs();
-    TaskLogs.Listing found = GfsConnection.await(logs.list(job, Optional.ofNullable(task)));
+  int speak(JobClient client) throws IOException {
+    TaskLogs.Listing found = client.logs(job, Optional.ofNullable(task));
     if (found.logs().isEmpty()) {
-      GfsConnection.await(connection.jobs().status(job)); // refuses an unknown job
+      client.status(job); // refuses an unknown job
     }
     if (json) {
-      printJson(logs, found);
+      printJson(client, found);
     } else {
       for (TaskLog log : found.logs()) {
-        printText(logs, log);
+        printText(client, log);
       }
       out().flush();
       explain(found);
@@ -67,7 +65,7 @@ final class MrLogsCommand extends MrBase {
     return ExitCode.OK;
   }
 
-  private void printText(TaskLogs logs, TaskLog log) throws IOException {
+  private void printText(JobClient client, TaskLog log) throws IOException {
     out()
         .printf(
             Locale.ROOT,
@@ -78,7 +76,7 @@ final class MrLogsCommand extends MrBase {
     char[] chars = new char[8 << 10];
     boolean endsLine = true;
     String held = ""; // a CR, until it is known whether an LF follows
-    try (Reader text = open(logs, log)) {
+    try (Reader text = open(client, log)) {
       for (int count = text.read(chars); count > 0; count = text.read(chars)) {
         endsLine = chars[count - 1] == '\n';
         boolean holds = chars[count - 1] == '\r';
@@ -106,7 +104,7 @@ final class MrLogsCommand extends MrBase {
   }
 
   /** Streams, as the logs together may not fit into memory. */
-  private void printJson(TaskLogs logs, TaskLogs.Listing found) throws IOException {
+  private void printJson(JobClient client, TaskLogs.Listing found) throws IOException {
     try (JsonGenerator object =
         Json.MAPPER
             .writerWithDefaultPrettyPrinter()
@@ -125,7 +123,7 @@ final class MrLogsCommand extends MrBase {
         object.writeNumberField("attempt", log.attempt().attempt());
         object.writeStringField("node", log.node());
         object.writeFieldName("text");
-        try (Reader text = open(logs, log)) {
+        try (Reader text = open(client, log)) {
           object.writeString(text, -1);
         }
         object.writeEndObject();
@@ -140,7 +138,7 @@ final class MrLogsCommand extends MrBase {
 
   /** The log as far as it was listed, fetched piece by piece. */
   @SuppressWarnings("JdkObsolete") // SequenceInputStream takes no Iterator.
-  private static Reader open(TaskLogs logs, TaskLog log) {
+  private static Reader open(JobClient client, TaskLog log) {
     Enumeration<InputStream> pieces =
         new Enumeration<>() {
           private long offset;
@@ -155,7 +153,7 @@ final class MrLogsCommand extends MrBase {
             long from = offset;
             offset = log.bytes(); // if the read fails, closing must not try again
             int most = (int) Math.min(TaskLogs.PIECE, log.bytes() - from);
-            byte[] bytes = GfsConnection.await(logs.read(log, from, most));
+            byte[] bytes = client.readLog(log, from, most);
             offset = bytes.length == 0 ? offset : from + bytes.length;
             return new ByteArrayInputStream(bytes);
           }

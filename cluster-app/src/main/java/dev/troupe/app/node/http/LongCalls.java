@@ -69,7 +69,8 @@ public final class LongCalls implements AutoCloseable {
   private final RouteSecret secret;
   private final Predicate<HttpRequest> admits;
   private final ToIntFunction<Exception> statusOf;
-  private final Semaphore turns = new Semaphore(MOST_CALLS);
+  private final int mostCalls;
+  private final Semaphore turns;
   private final ExecutorService threads;
 
   /**
@@ -86,6 +87,19 @@ public final class LongCalls implements AutoCloseable {
       String role,
       boolean open,
       ToIntFunction<Exception> statusOf) {
+    this(system, data, role, open, statusOf, MOST_CALLS);
+  }
+
+  /** With another limit on the calls under way. */
+  public LongCalls(
+      ActorSystem<?> system,
+      Path data,
+      String role,
+      boolean open,
+      ToIntFunction<Exception> statusOf,
+      int mostCalls) {
+    this.mostCalls = mostCalls;
+    this.turns = new Semaphore(mostCalls);
     this.system = system;
     this.secret = new RouteSecret(data, role);
     this.admits = RouteGuard.of(secret, open);
@@ -107,7 +121,7 @@ public final class LongCalls implements AutoCloseable {
         return refuse(
             system, request, 403, "this needs the file " + file + " from the node's folder");
       } else if (!turns.tryAcquire()) {
-        return refuse(system, request, 503, MOST_CALLS + " commands are under way at this node");
+        return refuse(system, request, 503, mostCalls + " commands are under way at this node");
       }
       Call call = new Call(request);
       threads.execute(() -> call.carryOut(work));

@@ -9,6 +9,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.SettingsReader;
 import dev.troupe.app.ops.Json;
+import dev.troupe.net.users.Login;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -128,10 +129,20 @@ final class PageRoutes {
           boolean isData = path.matches() && path.group("type") == null;
           return !isData
               || Optional.ofNullable(path.group("panel"))
-                  .map(roles::get)
-                  .map(user::mayRead)
+                  .filter(roles::containsKey)
+                  .map(name -> mayRead(user, roles.get(name), name))
                   .orElse(true);
         });
+  }
+
+  private boolean mayRead(Login user, String role, String panel) {
+    return panels.stream().anyMatch(it -> it.name().equals(panel) && it.ofUser().isPresent())
+        ? user.maySee(role, "/")
+        : user.mayRead(role);
+  }
+
+  private static Map<String, Panel.Data> dataOf(Panel panel, Optional<Login> user) {
+    return user.flatMap(who -> panel.ofUser().map(data -> data.apply(who))).orElse(panel.data());
   }
 
   static boolean has(String path) {
@@ -170,7 +181,9 @@ final class PageRoutes {
       return now(MembersHttp.notForWebPages());
     }
     Map<String, Panel.Data> data =
-        panel.map(Panel::data).orElse(Map.of("panels", query -> now(tabs())));
+        panel
+            .map(it -> dataOf(it, HttpLogins.user(request)))
+            .orElse(Map.of("panels", query -> now(tabs())));
     if (!data.containsKey(name)) {
       throw missing();
     } else if (panel.filter(onlyForUsers::contains).isPresent()

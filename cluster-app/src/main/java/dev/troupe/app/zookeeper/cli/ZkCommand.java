@@ -12,7 +12,6 @@ import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkLogin;
 import dev.troupe.app.zk.ZkNodes;
 import dev.troupe.app.zk.ZkTransport;
-import dev.troupe.net.LaneSettings;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -122,9 +121,7 @@ public final class ZkCommand implements Runnable {
 
   ZkTransport transport() {
     Path cacert =
-        trust.cacert == null && servers == null
-            ? cluster.administratorTls().map(LaneSettings.Tls::ca).orElse(null)
-            : trust.cacert;
+        trust.cacert == null && servers == null ? cluster.authority().orElse(null) : trust.cacert;
     return ZkTransport.of("--", trust.tls, cacert, cert);
   }
 

@@ -4,15 +4,21 @@ import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.child.Frames;
 import dev.troupe.mapreduce.task.type.Codecs;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -35,8 +41,14 @@ final class DriverLink {
     WAIT
   }
 
-  /** A call that the node has begun. */
-  record Call(Method method, CompletableFuture<?> result) {}
+  /**
+   * A call that the node has begun.
+   *
+   * @param fetched takes the place of a path, since the node opens none that a driver names
+   */
+  record Call(Method method, CompletableFuture<?> result, Path fetched) {}
+
+  private static final int PIECE_BYTES = 256 << 10;
 
   private final SocketChannel channel;
 
@@ -70,6 +82,10 @@ final class DriverLink {
         alive.run();
       }
       if (answer == Answer.RESULT) {
+        int path = List.of(types).indexOf(Path.class);
+        if (path >= 0) {
+          receive((Path) arguments[path]);
+        }
         return CompletableFuture.completedFuture(read(resultType(method)));
       }
       String why = (String) read(String.class);
@@ -82,23 +98,57 @@ final class DriverLink {
     }
   }
 
+  private void receive(Path to) throws IOException {
+    try (OutputStream out = Files.newOutputStream(to)) {
+      for (byte[] piece = (byte[]) read(byte[].class);
+          piece.length > 0;
+          piece = (byte[]) read(byte[].class)) {
+        out.write(piece);
+      }
+    }
+  }
+
+  private void send(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] piece;
+      do {
+        piece = in.readNBytes(PIECE_BYTES);
+        write(byte[].class, piece);
+      } while (piece.length > 0);
+    }
+    Files.delete(file);
+  }
+
   /** The node's end: waits for the next call, and begins it. */
-  Call next(DriverNode node, JobFiles files) throws IOException, ReflectiveOperationException {
+  Call next(DriverNode node, JobFiles files, Path fetched)
+      throws IOException, ReflectiveOperationException {
     String name = (String) read(String.class);
     Method method =
         Stream.of(DriverNode.class, JobFiles.class)
             .flatMap(api -> Stream.of(api.getMethods()))
-            .filter(one -> one.toString().equals(name))
+            .filter(one -> one.toString().equals(name) && !one.getName().equals("save"))
             .findFirst()
             .orElseThrow(() -> new NoSuchMethodException(name));
     Type[] types = method.getGenericParameterTypes();
     Object[] arguments = new Object[types.length];
     for (int i = 0; i < types.length; i++) {
-      arguments[i] = read(types[i]);
+      arguments[i] = types[i] == Path.class ? fetched : read(types[i]);
     }
+    limitAnswer(method, arguments);
     Object target = method.getDeclaringClass() == DriverNode.class ? node : files;
     return new Call(
-        method, ((CompletionStage<?>) method.invoke(target, arguments)).toCompletableFuture());
+        method,
+        ((CompletionStage<?>) method.invoke(target, arguments)).toCompletableFuture(),
+        fetched);
+  }
+
+  /** These answers are made in the node's heap, and a longer one would not fit into a message. */
+  private static void limitAnswer(Method method, Object[] arguments) {
+    if (method.getName().equals("head") && arguments[1] instanceof Integer bytes) {
+      arguments[1] = Math.min(bytes, Frames.MOST + 1);
+    } else if (method.getName().equals("read") && ((Split) arguments[0]).length() > Frames.MOST) {
+      throw new IllegalArgumentException("the chain reads more than 64 MiB at once");
+    }
   }
 
   /** Fails at once if the driver has gone. */
@@ -111,6 +161,9 @@ final class DriverLink {
     try {
       Object result = call.result().join();
       write(Answer.class, Answer.RESULT);
+      if (List.of(call.method().getParameterTypes()).contains(Path.class)) {
+        send(call.fetched());
+      }
       write(resultType(call.method()), result);
     } catch (CompletionException e) {
       boolean refused =
@@ -130,7 +183,7 @@ final class DriverLink {
   }
 
   private void write(Type type, Object value) throws IOException {
-    if (type != Done.class && type != LongConsumer.class) {
+    if (type != Done.class && type != LongConsumer.class && type != Path.class) {
       new Frames.Writer<>(channel, Codecs.of(type)).write(value);
     }
   }

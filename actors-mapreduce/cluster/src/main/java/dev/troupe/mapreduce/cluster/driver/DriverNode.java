@@ -3,15 +3,14 @@ package dev.troupe.mapreduce.cluster.driver;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceMessage.Drive;
 import dev.troupe.mapreduce.chain.DriverCall;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The calls that a driver has beside those for files. */
 interface DriverNode {
 
-  /** The chain, with its jars on this disk. */
-  record Work(Drive order, List<Path> jars) {}
+  /** The chain, with the names of its jars among the task's side files. */
+  record Work(Drive order, List<String> jars) {}
 
   CompletionStage<Work> work();
 

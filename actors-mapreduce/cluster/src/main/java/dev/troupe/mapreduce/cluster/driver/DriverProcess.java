@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.DriverCall.Kind;
+import dev.troupe.mapreduce.scratch.ShortPath;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.Libraries;
@@ -40,13 +41,16 @@ final class DriverProcess implements DriverNode {
   /** Well within the shortest {@code job.silence-seconds}. */
   private static final long WAIT_MILLIS = 250;
 
+  /** A step's id has nine digits at most. */
+  private static final int MOST_STEPS = 999_999_999;
+
   private final Drive order;
   private final AttemptId id;
   private final DriverHost.Setup setup;
   private final MapReduceClient registry;
   private final JobFiles files;
   private final TaskRunner runner;
-  private final List<Path> jars = new ArrayList<>();
+  private final List<String> jars = new ArrayList<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
   DriverProcess(Drive order, DriverHost.Setup setup) {
@@ -54,7 +58,7 @@ final class DriverProcess implements DriverNode {
     this.id = new AttemptId(order.job(), ChainJob.DRIVER, order.attempt());
     this.setup = setup;
     this.registry = setup.registry().get();
-    this.files = setup.files();
+    this.files = setup.files().forCodeOf(order.job());
     this.runner = setup.runner();
   }
 
@@ -80,8 +84,10 @@ final class DriverProcess implements DriverNode {
   private DriverCall run() {
     Path folder = setup.folder().resolve(id.toString());
     try {
-      fetchJars(Files.createDirectories(folder));
-      return drive(folder);
+      // A socket's path is short, and a sandbox gets the socket by a hard link.
+      Path shared = ShortPath.to(Files.createDirectories(folder.resolve("shared")));
+      fetchJars(shared);
+      return drive(folder, shared);
     } catch (IOException | RuntimeException e) {
       return DriverCall.because(
           JobFilesException.isLasting(e) ? Kind.FAILED : Kind.LOST, JobFilesException.text(e));
@@ -98,25 +104,25 @@ final class DriverProcess implements DriverNode {
   private void fetchJars(Path folder) {
     JobSpec chain = order.spec();
     for (String jar : Stream.concat(chain.jar().stream(), Libraries.of(chain).stream()).toList()) {
-      jars.add(folder.resolve(jars.size() + ".jar"));
-      files.fetch(jar, jars.get(jars.size() - 1)).toCompletableFuture().join();
+      jars.add(jars.size() + ".jar");
+      files.fetch(jar, folder.resolve(jars.get(jars.size() - 1))).toCompletableFuture().join();
     }
   }
 
-  private DriverCall drive(Path folder) throws IOException {
+  private DriverCall drive(Path folder, Path shared) throws IOException {
     Path input = Files.writeString(folder.resolve("input"), "\n");
     Path own = Files.createDirectories(folder.resolve("task"));
-    ChildSocket socket = ChildSocket.open(folder);
-    JobSpec job = DriverTask.describe(order.spec(), socket.path());
+    ChildSocket socket = ChildSocket.open(shared);
+    JobSpec job = DriverTask.describe(order.spec(), shared, socket.path());
     Split line = new Split("/chain", 0, 1, 1);
-    Optional<Path> jar = jars.stream().findFirst();
+    Optional<Path> jar = jars.stream().findFirst().map(shared::resolve);
     CompletableFuture<?> task =
         runner
             .map(new MapTask(id, job, line, input, new byte[0], List.of(), own, jar), any -> {})
             .toCompletableFuture();
     var unusedEnd = task.whenComplete((result, failure) -> socket.close());
     var unusedStop = stopped.thenRun(() -> runner.stop(id));
-    String trouble = serve(socket);
+    String trouble = serve(socket, folder.resolve("fetched"));
     try {
       task.join();
       return DriverCall.because(Kind.LOST, trouble);
@@ -137,12 +143,12 @@ final class DriverProcess implements DriverNode {
   }
 
   /** Returns why it has stopped. */
-  private String serve(ChildSocket socket) {
+  private String serve(ChildSocket socket, Path fetched) {
     try (SocketChannel channel = socket.accept()) {
       DriverLink link = new DriverLink(channel);
       try {
         while (true) {
-          answer(link, link.next(this, files));
+          answer(link, link.next(this, files, fetched));
         }
       } catch (ReflectiveOperationException | InterruptedException | RuntimeException e) {
         stop(); // before the socket closes, so that the task's end is not taken for a crash
@@ -176,11 +182,17 @@ final class DriverProcess implements DriverNode {
 
   @Override
   public CompletionStage<JobStatus> ask(DriverCall call) {
+    if ((call.kind() == Kind.END && call.result().isEmpty()) || call.step() > MOST_STEPS) {
+      throw new IllegalArgumentException("the chain's driver breaks the protocol");
+    }
     return registry.forDriver(order.job(), order.attempt(), call);
   }
 
   @Override
   public CompletionStage<JobStatus> whenEnded(String step) {
+    if (!ChainJob.chainOf(step).equals(Optional.of(order.job()))) {
+      throw new IllegalArgumentException(step + " is no step of this chain");
+    }
     return registry.whenEnded(step);
   }
 }

@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.TaskFailure;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -55,10 +56,17 @@ public final class DriverTask implements Mapper<Long, String, String, String> {
     return describe(chain.getSimpleName(), inputs, output, parameters, jar).withParameters(all);
   }
 
-  /** The task that drives a chain, and calls its node at this socket. */
-  static JobSpec describe(JobSpec chain, Path socket) {
-    return describe(chain.name(), List.of("/chain"), "/none", chain.parameters(), chain.jar())
-        .withParameters(Map.of(SOCKET, socket.toString()));
+  /**
+   * The task that drives a chain, and calls its node at this socket.
+   *
+   * @param shared has the jars, and if possible the socket; a sandbox shows it at another path
+   */
+  static JobSpec describe(JobSpec chain, Path shared, Path socket) {
+    Path named = socket.startsWith(shared) ? shared.relativize(socket) : socket;
+    return SideFiles.in(
+        shared,
+        describe(chain.name(), List.of("/chain"), "/none", chain.parameters(), chain.jar())
+            .withParameters(Map.of(SOCKET, named.toString())));
   }
 
   private static JobSpec describe(
@@ -76,24 +84,27 @@ public final class DriverTask implements Mapper<Long, String, String, String> {
 
   @Override
   public void begin(Context<String, String> context) throws IOException {
-    String socket = context.parameters().get(SOCKET, "");
+    Path shared = SideFiles.folder(context.parameters()).orElseThrow();
+    Path socket = shared.resolve(context.parameters().get(SOCKET, ""));
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       DriverLink link = new DriverLink(channel);
       DriverNode node = link.proxy(DriverNode.class, context::alive);
-      node.ask(run(node, link.proxy(JobFiles.class, context::alive))).toCompletableFuture().join();
+      node.ask(run(node, link.proxy(JobFiles.class, context::alive), shared))
+          .toCompletableFuture()
+          .join();
     }
   }
 
   @Override
   public void map(Long offset, String line, Context<String, String> context) {}
 
-  private static DriverCall run(DriverNode node, JobFiles files) throws IOException {
+  private static DriverCall run(DriverNode node, JobFiles files, Path shared) throws IOException {
     DriverNode.Work work = node.work().toCompletableFuture().join();
     String name = work.order().spec().parameters().get(ChainJob.CLASS);
     try (JobLoader loader =
         work.jars().isEmpty()
             ? JobLoader.of(Thread.currentThread().getContextClassLoader())
-            : JobLoader.of(work.jars())) {
+            : JobLoader.of(work.jars().stream().map(shared::resolve).toList())) {
       loader.warningsTo(text -> System.err.println("warning: " + text));
       Chain chain =
           loader.chain(name).orElseThrow(() -> new InvalidJobException(name + " is no chain"));

@@ -18,7 +18,8 @@ let visit; // is aborted when the address changes
 async function fetchJson(path, parameters, signal) {
   let response, json;
   try {
-    response = await fetch(`/page/${path}?${new URLSearchParams(parameters)}`, {
+    // With the origin, because a browser refuses a relative address if the page's own has a login.
+    response = await fetch(`${location.origin}/page/${path}?${new URLSearchParams(parameters)}`, {
       signal: AbortSignal.any([signal, AbortSignal.timeout(TIME_LIMIT)]),
     });
     json = await response.json();

@@ -1,0 +1,251 @@
+package dev.troupe.app.gateway;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.ServiceClient;
+import dev.troupe.app.ops.Waits;
+import dev.troupe.gfs.GfsException;
+import dev.troupe.mapreduce.JobRefusedException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.stream.OverflowStrategy;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.SourceQueueWithComplete;
+import org.apache.pekko.util.ByteString;
+
+/** Makes a command's calls at the {@link Gateway} of any living node. Safe for all threads. */
+@InternalApi
+public final class GatewayClient {
+
+  private static final int AT_ONCE = 8;
+
+  /** A node at work writes a line several times a second. */
+  private static final Duration SILENCE = Duration.ofSeconds(15);
+
+  /** Long enough for a node that starts again. */
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  /** Java's sockets have no limit for a write, which a frozen node would never take. */
+  private static final Duration TO_SEND = Duration.ofMinutes(1);
+
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  /** The node has failed during a call that cannot be repeated. */
+  public static final class BrokenOff extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    BrokenOff(String why) {
+      super(why);
+    }
+  }
+
+  /** A call's result, and the node that has given it. */
+  public record Reply(JsonNode value, ByteString bytes, Place node) {
+    public <T> T as(Class<T> type) {
+      return CallJson.read(value, type);
+    }
+
+    public <T> List<T> asListOf(Class<T> type) {
+      return CallJson.readList(value, type);
+    }
+  }
+
+  private record Request(
+      String name, List<?> arguments, ByteString bytes, Consumer<JsonNode> parts) {}
+
+  private final List<Place> nodes;
+  private final String role;
+  private final ExecutorService turns =
+      Executors.newFixedThreadPool(AT_ONCE, GatewayClient::daemon);
+  private final ExecutorService threads = Executors.newCachedThreadPool(GatewayClient::daemon);
+
+  /** The last that has answered. */
+  private volatile Place current;
+
+  public GatewayClient(KnownCluster cluster, String role) {
+    this.nodes = cluster.places();
+    this.role = role;
+    this.current = nodes.get(0);
+  }
+
+  private static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task, "troupe-call");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** For a call that does no harm when it runs twice. */
+  public CompletionStage<Reply> call(String name, Object... arguments) {
+    return send(name, ByteString.emptyByteString(), arguments);
+  }
+
+  /** As {@link #call}, with bytes behind the arguments. */
+  public CompletionStage<Reply> send(String name, ByteString bytes, Object... arguments) {
+    return begin(new Request(name, List.of(arguments), bytes, part -> {}), nodes, () -> true);
+  }
+
+  /**
+   * Fails with {@link BrokenOff} once a node may have had the call.
+   *
+   * @param node empty if any will do
+   */
+  public CompletionStage<Reply> sendOnce(
+      Optional<Place> node, String name, ByteString bytes, Object... arguments) {
+    Request request = new Request(name, List.of(arguments), bytes, part -> {});
+    return begin(request, node.map(List::of).orElse(nodes), () -> false);
+  }
+
+  /** The elements that a call answers. It goes to another node only before the first of them. */
+  public <T> Source<T, NotUsed> stream(Class<T> type, String name, Object... arguments) {
+    return Source.<T>queue(1, OverflowStrategy.backpressure())
+        .mapMaterializedValue(
+            queue -> {
+              threads.execute(() -> fill(queue, type, name, List.of(arguments)));
+              return NotUsed.getInstance();
+            });
+  }
+
+  private <T> void fill(
+      SourceQueueWithComplete<T> queue, Class<T> type, String name, List<?> arguments) {
+    AtomicBoolean begun = new AtomicBoolean();
+    Consumer<JsonNode> parts =
+        part -> {
+          begun.set(true);
+          T element = CallJson.read(part, type);
+          if (!queue.offer(element).toCompletableFuture().join().isEnqueued()) {
+            throw new CancellationException("nobody reads on");
+          }
+        };
+    try {
+      repeat(
+          new Request(name, arguments, ByteString.emptyByteString(), parts),
+          nodes,
+          () -> !begun.get());
+      queue.complete();
+    } catch (BrokenOff e) {
+      queue.fail(new CommandFailure(ExitCode.NOBODY, e.getMessage() + "; run the command again"));
+    } catch (RuntimeException e) {
+      queue.fail(e);
+    }
+  }
+
+  /** Completes on another thread, since a caller's next step may wait for further calls. */
+  private CompletionStage<Reply> begin(
+      Request request, List<Place> among, BooleanSupplier repeatable) {
+    return CompletableFuture.supplyAsync(() -> repeat(request, among, repeatable), turns)
+        .whenCompleteAsync((reply, failure) -> {}, threads);
+  }
+
+  private Reply repeat(Request request, List<Place> among, BooleanSupplier repeatable) {
+    int first = Math.max(0, among.indexOf(current));
+    int lacking = 0;
+    long failedNanos = 0;
+    for (int tries = 0; ; tries++) {
+      Place node = among.get((first + tries) % among.size());
+      try {
+        Reply reply = exchange(node, request);
+        current = node;
+        return reply;
+      } catch (CommandFailure e) {
+        int status = e.getCause() instanceof ServiceClient.Refused answer ? answer.status : 0;
+        failedNanos = tries == 0 ? System.nanoTime() : failedNanos;
+        lacking = status == 404 ? lacking + 1 : 0;
+        if (lacking == among.size()) {
+          throw new CommandFailure(
+              ExitCode.FAILED,
+              "no voter serves " + role + " to logins; upgrade them, or give them that role");
+        } else if (status == 403) {
+          throw new CommandFailure(
+              ExitCode.FAILED, "the cluster refuses this login: " + e.getMessage());
+        } else if (status != 0 && status != 404 && status != 503) {
+          throw new CommandFailure(e.exitCode(), e.getMessage());
+        } else if (status == 0
+            && !repeatable.getAsBoolean()
+            && (among.size() == 1 || isReached(e))) {
+          throw new BrokenOff(node.name() + " has stopped answering");
+        } else if (System.nanoTime() - failedNanos > LIMIT.toNanos()
+            || (tries >= among.size() - 1 && !Waits.pause(PAUSE))) {
+          throw new CommandFailure(e.exitCode(), "no node takes the call; " + e.getMessage());
+        }
+      }
+    }
+  }
+
+  private static boolean isReached(CommandFailure failure) {
+    return !(failure.getCause() instanceof ConnectException
+        || failure.getCause() instanceof NoRouteToHostException);
+  }
+
+  /** On a thread of its own, which is left behind if it cannot send. */
+  private Reply exchange(Place node, Request request) {
+    CompletableFuture<Void> sent = new CompletableFuture<>();
+    CompletableFuture<Reply> reply =
+        CompletableFuture.supplyAsync(() -> post(node, request, sent), threads);
+    try {
+      CompletableFuture.anyOf(sent, reply)
+          .orTimeout(TO_SEND.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+      return reply.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException failure
+          ? failure
+          : new CommandFailure(ExitCode.NOBODY, node.name() + " takes no bytes", e);
+    }
+  }
+
+  private Reply post(Place node, Request request, CompletableFuture<Void> sent) {
+    try {
+      byte[] line =
+          (CallJson.MAPPER.writeValueAsString(request.arguments()) + "\n")
+              .getBytes(StandardCharsets.UTF_8);
+      ServiceClient.Body body =
+          out -> {
+            out.write(line);
+            out.write(request.bytes().toArrayUnsafe());
+            out.flush();
+            sent.complete(null);
+          };
+      String path = "/" + role + "/" + request.name();
+      long length = (long) line.length + request.bytes().size();
+      try (var answer =
+          new ServiceClient(node, role, SILENCE).open(path, length, body, request.parts())) {
+        return reply(node, answer.result(), answer.rest().readAllBytes());
+      }
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.NOBODY, node.name() + " has broken off: " + e, e);
+    }
+  }
+
+  private static Reply reply(Place node, JsonNode result, byte[] rest) throws IOException {
+    if (result.has("gfs")) {
+      throw new GfsException(
+          CallJson.MAPPER.treeToValue(result.get("gfs"), GfsException.Parts.class));
+    } else if (result.has("job")) {
+      throw new JobRefusedException(result.path("again").asBoolean(), result.get("job").asText());
+    } else if (rest.length != result.path("bytes").asInt()) {
+      throw new EOFException("the answer ends early");
+    }
+    return new Reply(result.get("value"), ByteString.fromArrayUnsafe(rest), node);
+  }
+}

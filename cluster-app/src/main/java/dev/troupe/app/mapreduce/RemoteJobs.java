@@ -1,0 +1,109 @@
+package dev.troupe.app.mapreduce;
+
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.gateway.GatewayClient;
+import dev.troupe.app.gateway.GatewayClient.Reply;
+import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.mapreduce.JobRefusedException;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.TaskLog;
+import dev.troupe.mapreduce.TaskLogs;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.TaskId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** The jobs of a command that has only a login. A node's {@link JobGateway} makes its calls. */
+final class RemoteJobs implements RegistryCalls {
+
+  /** A call that waited for the end would hold one of the node's few threads, so it asks again. */
+  private static final long FIRST_PAUSE_MILLIS = 50;
+
+  private static final long LAST_PAUSE_MILLIS = 1_000;
+
+  /** The pause is this part of the time that the job has taken. */
+  private static final int PAUSES = 40;
+
+  private final GatewayClient client;
+
+  RemoteJobs(KnownCluster cluster) {
+    client = new GatewayClient(cluster, MapReduceService.NAME);
+  }
+
+  /** Empty for an administrator. Fails if the user may not run jobs. */
+  Optional<String> owner() {
+    return Optional.of(GfsConnection.await(call("owner")).as(String.class))
+        .filter(name -> !name.isEmpty());
+  }
+
+  @Override
+  public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
+    return call("submit", job, spec).thenApply(reply -> reply.as(JobStatus.class));
+  }
+
+  @Override
+  public CompletionStage<JobStatus> status(String job) {
+    return call("status", job).thenApply(reply -> reply.as(JobStatus.class));
+  }
+
+  @Override
+  public CompletionStage<JobStatus> kill(String job) {
+    return call("kill", job).thenApply(reply -> reply.as(JobStatus.class));
+  }
+
+  @Override
+  public CompletionStage<List<JobStatus>> list() {
+    return call("list").thenApply(reply -> reply.asListOf(JobStatus.class));
+  }
+
+  @Override
+  public CompletionStage<JobStatus> whenEnded(String job) {
+    CompletableFuture<JobStatus> end = new CompletableFuture<>();
+    askUntil(end, job, System.nanoTime());
+    return end;
+  }
+
+  private void askUntil(CompletableFuture<JobStatus> end, String job, long beganNanos) {
+    status(job)
+        .whenComplete(
+            (now, failure) -> {
+              if (failure != null) {
+                end.completeExceptionally(failure);
+              } else if (now.phase().isLast()) {
+                end.complete(now);
+              } else if (!end.isDone()) {
+                long part = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) / PAUSES;
+                long pause = Math.min(LAST_PAUSE_MILLIS, Math.max(FIRST_PAUSE_MILLIS, part));
+                CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(() -> askUntil(end, job, beganNanos));
+              }
+            });
+  }
+
+  CompletionStage<TaskLogs.Listing> logs(String job, Optional<TaskId> task) {
+    return call("logs", job, task.stream().toList())
+        .thenApply(reply -> reply.as(TaskLogs.Listing.class));
+  }
+
+  CompletionStage<byte[]> readLog(TaskLog log, long offset, int most) {
+    return call("read-log", log, offset, most).thenApply(reply -> reply.bytes().toArray());
+  }
+
+  /** A command waits for a cluster that is away, but not for a login that is refused. */
+  private CompletionStage<Reply> call(String name, Object... arguments) {
+    return client
+        .call(name, arguments)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    failure.getCause() instanceof CommandFailure refused
+                            && refused.exitCode() == ExitCode.FAILED
+                        ? new JobRefusedException(false, refused.getMessage())
+                        : failure));
+  }
+}

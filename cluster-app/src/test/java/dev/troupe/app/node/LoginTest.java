@@ -1,0 +1,279 @@
+package dev.troupe.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.app.ops.AdminFile;
+import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.NodeRoutes;
+import dev.troupe.app.ops.Ports;
+import dev.troupe.app.ops.StatusClient;
+import dev.troupe.gfs.FileStatus;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Users who have only a login work with a node of {@code troupe init}. */
+@Tag("slow")
+class LoginTest {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  @TempDir private static Path top;
+  private static NodeRuntime node;
+
+  @BeforeAll
+  static void start() throws Exception {
+    InitTest.run(0, "init 127.0.0.1 --base-port " + Ports.freeBase(1), "--out", top);
+    node = AdminPortTest.startNode(top);
+    add("ann", "--read gfs:/pub --write mapreduce,store,gfs:/home/ann");
+    add("bob", "--write mapreduce,gfs:/home/bob");
+    Files.writeString(top.resolve("text"), "to be or not to be\n");
+    as("ann", 0, "gfs put @text /home/ann/text");
+    as("bob", 0, "gfs put @text /home/bob/text");
+  }
+
+  @AfterAll
+  static void stop() {
+    node.stop();
+  }
+
+  private static void add(String user, String rights) {
+    as("admin", 0, "users add %s %s --login @%1$s.login".formatted(user, rights));
+    assertThat(
+            InitTest.run(0, "login " + top.resolve(user + ".login"), "--folder", top.resolve(user)))
+        .contains("logged in as " + user);
+  }
+
+  /** An @ stands for the test's folder. */
+  private static String as(String user, int status, String line, String... more) {
+    String[] words =
+        Stream.of(
+                Stream.of(line.replace("@", top + "/").split(" ", -1)),
+                Stream.of(more),
+                Stream.of("--config", top.resolve(user).toString()))
+            .flatMap(some -> some)
+            .toArray(String[]::new);
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+    assertThat(TroupeCommand.commandLineFor(words).setOut(out).setErr(out).execute(words))
+        .as("%s", said)
+        .isEqualTo(status);
+    return said.toString();
+  }
+
+  private static KnownCluster cluster(String user) {
+    return AdminFile.cluster(AdminFile.in(top.resolve(user))).orElseThrow();
+  }
+
+  private static String content(String user, String path) throws IOException {
+    as(user, 0, "gfs get -f " + path + " @got");
+    return Files.readString(top.resolve("got"));
+  }
+
+  private static String page(String user, String path) throws IOException {
+    HttpURLConnection http = NodeRoutes.open(cluster(user).places().get(0), path, LIMIT);
+    try (InputStream in =
+        http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream()) {
+      return http.getResponseCode() + " " + new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  private static void assumeSandbox() {
+    Supplier<JsonNode> sandbox =
+        () -> new StatusClient().ask(cluster("admin")).get(0).services().at("/mapreduce/sandbox");
+    NodesInThisJvm.await(() -> sandbox.get().isBoolean());
+    assumeTrue(sandbox.get().asBoolean(), "bubblewrap does not work here");
+  }
+
+  @Test
+  void filesOfAnySizeComeBack() throws IOException {
+    for (int length : List.of(0, 1 << 20, (1 << 20) + 1, 5_000_000)) {
+      byte[] bytes = new byte[length];
+      new Random(length).nextBytes(bytes);
+      Files.write(top.resolve("bytes"), bytes);
+      as("ann", 0, "gfs put -f @bytes /home/ann/bytes");
+      as("ann", 0, "gfs get -f /home/ann/bytes @back");
+      assertThat(top.resolve("back")).hasBinaryContent(bytes);
+    }
+    assertThat(as("ann", 1, "gfs put @bytes /home/ann/bytes")).contains("is there already");
+  }
+
+  @Test
+  void namesRecordsAndDeletionsWork() throws IOException {
+    String lines = IntStream.range(0, 3_000).mapToObj(n -> n + "\n").collect(Collectors.joining());
+    Files.writeString(top.resolve("lines"), lines);
+    as("ann", 0, "gfs append --lines @lines /home/ann/n/records");
+    assertThat(content("ann", "/home/ann/n/records")).isEqualTo(lines);
+    as("ann", 0, "gfs append --plain @text @text /home/ann/n/plain");
+    as("ann", 0, "gfs snapshot /home/ann/n /home/ann/copy");
+    as("ann", 0, "gfs mv /home/ann/copy/plain /home/ann/copy/moved");
+    as("ann", 0, "gfs rm -r /home/ann/copy");
+    as("bob", 0, "gfs snapshot /home/bob/text /home/bob/gone");
+    as("bob", 0, "gfs rm /home/bob/gone");
+    assertThat(as("ann", 0, "gfs undelete --list"))
+        .contains("/home/ann/copy")
+        .doesNotContain("bob");
+    as("ann", 0, "gfs undelete /home/ann/copy");
+    assertThat(content("ann", "/home/ann/c*/moved")).isEqualTo("to be or not to be\n".repeat(2));
+    assertThat(as("ann", 0, "gfs du -s /home/ann/copy")).contains("/home/ann/copy");
+    assertThat(as("ann", 0, "gfs locations /home/ann/text")).contains("on n1");
+    assertThat(as("ann", 0, "gfs df")).contains("serving");
+    assertThat(as("ann", 5, "gfs fsck /home/ann/text --json")).contains("\"underReplicated\" : 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "gfs ls /home",
+        "gfs stat /home/bob/text",
+        "gfs get /home/bob/text @stolen",
+        "gfs get /home/*/text @stolen",
+        "gfs put @text /pub/text",
+        "gfs append --lines @text /pub/records",
+        "gfs mv /home/ann/text /pub/text",
+        "gfs snapshot /home/bob /home/ann/stolen",
+        "gfs undelete /home/bob/gone --to /home/ann/stolen",
+        "gfs purge /",
+        "gfs rm -r /home",
+        "gfs balance",
+        "gfs put @text /.mapreduce/sort-0123456789abcdef/job.jar",
+        "mr wordcount /home/bob/text /home/ann/stolen",
+        "mr wordcount /home/ann/text /pub/words",
+        "mr wordcount -D job.file.x=/home/bob/text /home/ann/text /home/ann/stolen",
+        "mr pagerank --key k /home/bob/text /home/ann/stolen"
+      })
+  void otherFoldersAreRefused(String line) {
+    if (line.startsWith("mr")) {
+      assumeSandbox();
+    }
+    assertThat(as("ann", 1, line)).contains("permission denied");
+  }
+
+  @Test
+  void aGuessedIdOpensNoFile() {
+    try (GfsConnection ann = GfsConnection.throughNode(cluster("ann"));
+        GfsConnection bob = GfsConnection.throughNode(cluster("bob"))) {
+      FileStatus his = GfsConnection.await(bob.gfs().stat("/home/bob/text"));
+      FileStatus forged =
+          new FileStatus("/home/ann/text", his.fileId(), his.kind(), 5, 1, his.chunkSize(), 1, 0);
+      assertThatThrownBy(() -> GfsConnection.await(ann.gfs().readAt(forged, 0, 5)))
+          .hasMessageContaining("was replaced");
+
+      as("ann", 0, "gfs put @text /home/ann/old");
+      FileStatus old = GfsConnection.await(ann.gfs().stat("/home/ann/old"));
+      as("ann", 0, "gfs put -f @ann.login /home/ann/old");
+      assertThat(GfsConnection.await(ann.gfs().readAt(old, 0, 5)).utf8String()).isEqualTo("to be");
+    }
+  }
+
+  @Test
+  void aLoginHasItsRightsAtTheOtherPorts() throws IOException {
+    as("ann", 0, "kv put a b --timeout 60");
+    assertThat(as("bob", 1, "users add eve --admin")).contains("bob has no right");
+    assertThat(as("bob", 1, "fs ls /")).contains("a login is not enough");
+    assertThat(page("ann", "/page/files/path?path=/home"))
+        .startsWith("200")
+        .contains("/home/ann")
+        .doesNotContain("bob");
+    assertThat(page("ann", "/page/files/path?path=/home/bob")).startsWith("400");
+  }
+
+  @Test
+  void aLoginFollowsTheVotersAndAWrongOneIsNotKept() throws IOException {
+    String text = Files.readString(top.resolve("bob.login"));
+    Path wrong = Files.writeString(top.resolve("wrong.login"), text.replace("\"bob:", "\"bob:0"));
+    assertThat(InitTest.run(1, "login " + wrong, "--folder", top.resolve("bob")))
+        .contains("wrong user or secret");
+    Files.writeString(wrong, text.replaceFirst("(?m)^[\\w+/]{64}\n", ""));
+    assertThat(InitTest.run(2, "login " + wrong, "--folder", top.resolve("bob")))
+        .contains("wrong.login is no login, or is damaged");
+    as("bob", 0, "gfs ls /home/bob");
+
+    // As a mail program and Notepad leave it, and with a voter that has gone.
+    String mailed =
+        "\uFEFF"
+            + text.replace("hosts = [", "hosts = [\"127.0.0.9\", ").indent(2).replace("\n", "\r\n");
+    Files.writeString(top.resolve("mailed.login"), mailed, StandardCharsets.UTF_16LE);
+    InitTest.run(0, "login " + top.resolve("mailed.login"), "--folder", top.resolve("mailed"));
+    assertThat(top.resolve("mailed/login.conf")).content().contains("[\"127.0.0.1\"]");
+  }
+
+  @Test
+  void aJobRunsInASandboxAndOnlyItsUserSeesIt() throws IOException {
+    assumeSandbox();
+    String script = "sh -c 'cat side; cat %s/n1/key.pem >&2; true'".formatted(top);
+    String json =
+        as(
+            "ann",
+            0,
+            "mr streaming --json --file @text#side /home/ann/text /home/ann/streamed --mapper",
+            script);
+    String job = Json.MAPPER.readTree(json.substring(json.indexOf('{'))).path("job").asText();
+    assertThat(content("ann", "/home/ann/streamed/part-*")).startsWith("to be or not to be");
+    assertThat(as("ann", 0, "mr logs " + job)).contains("key.pem: No such file");
+    assertThat(as("ann", 0, "mr list")).contains(job);
+    assertThat(page("ann", "/page/jobs/job?job=" + job)).contains("\"user\":\"ann\"");
+
+    assertThat(as("bob", 0, "mr list")).doesNotContain(job);
+    assertThat(page("bob", "/page/jobs/list")).startsWith("200").doesNotContain(job);
+    assertThat(page("bob", "/page/jobs/logs?job=" + job)).startsWith("404");
+    for (String command : List.of("status", "logs", "kill")) {
+      assertThat(as("bob", 1, "mr " + command + " " + job)).contains("there is no job");
+    }
+  }
+
+  @Test
+  void aChainWritesATableWhoseLogCannotNameAnotherUsersFile() throws IOException {
+    assumeSandbox();
+    Files.writeString(top.resolve("sales.csv"), "day,total\n1,3\n2,4\n");
+    as("ann", 0, "gfs put @sales.csv /home/ann/sales.csv");
+    as(
+        "ann",
+        0,
+        "mr convert --key day --to delta -D output.folders-by=day /home/ann/sales.csv /home/ann/t");
+    assertThat(as("ann", 0, "gfs head /home/ann/t")).contains("total", "4");
+
+    Files.writeString(
+        top.resolve("entry"),
+        """
+        {"add":{"path":"/home/bob/text","partitionValues":{"day":"3"},"size":19,"modificationTime":1,"dataChange":true}}
+        """);
+    as("ann", 0, "gfs put @entry /home/ann/t/_delta_log/00000000000000000001.json");
+    assertThat(as("ann", 1, "mr wordcount /home/ann/t /home/ann/stolen"))
+        .contains("ann may not read /home/bob/text");
+  }
+
+  @Test
+  void aRemovalEndsTheJobAndTheLogin() {
+    assumeSandbox();
+    add("cat", "--read gfs:/home/ann --write mapreduce,gfs:/home/cat");
+    as("cat", 0, "mr streaming --background /home/ann/text /home/cat/out --mapper", "sleep 600");
+    as("admin", 0, "users remove cat");
+    NodesInThisJvm.await(() -> as("admin", 0, "mr list").contains("its user cat was removed"));
+    assertThat(as("cat", 1, "mr list")).contains("refuses this login");
+  }
+}
