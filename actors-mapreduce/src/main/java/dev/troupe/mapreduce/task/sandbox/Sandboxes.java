@@ -33,7 +33,10 @@ public final class Sandboxes {
   /** So an operator who installs bubblewrap need not restart the node. */
   private static final Duration TRY_AGAIN = Duration.ofSeconds(10);
 
-  /** Bubblewrap has it from version 0.8 on. It takes much of the kernel out of a task's reach. */
+  /**
+   * Takes much of the kernel out of a task's reach. It needs bubblewrap 0.8 and a writable
+   * /proc/sys, which a container lacks.
+   */
   private static final String NO_NESTING = "--disable-userns";
 
   private final SandboxSettings settings;
@@ -72,10 +75,17 @@ public final class Sandboxes {
   private void tryOne() {
     String found = UNTRIED;
     try {
-      forbidsNesting = run(List.of(program(), "--help")).contains(NO_NESTING);
+
       Path home = Path.of(System.getProperty("java.home"));
       List<String> java = List.of(home.resolve("bin/java").toString(), "-Xmx16m", "-version");
-      run(command(false, List.of(), List.of(), java));
+      try {
+        forbidsNesting = true;
+        run(command(false, List.of(), List.of(), java));
+      } catch (IOException refused) {
+        forbidsNesting = false;
+        run(command(false, List.of(), List.of(), java));
+        LOG.info("Tasks of users' jobs can make namespaces of their own: {} fails", NO_NESTING);
+      }
       found = "";
     } catch (IOException | RuntimeException e) {
       found = Objects.requireNonNullElse(e.getMessage(), e.toString());
@@ -89,8 +99,8 @@ public final class Sandboxes {
     }
   }
 
-  /** Returns what the command prints, which fits into a pipe. */
-  private static String run(List<String> command) throws IOException {
+  /** The command's output must fit into a pipe. */
+  private static void run(List<String> command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().clear();
     Process process = builder.start();
@@ -104,7 +114,7 @@ public final class Sandboxes {
             "bubblewrap fails (%s); allow the node's account to make user namespaces"
                 .formatted(text.lines().findFirst().orElse("").replaceFirst("[,.] .*", "")));
       }
-      return text;
+
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the node stops", e);

@@ -235,4 +235,14 @@ class SandboxTest {
     assertThat(sandboxes("troupe.mapreduce.task.sandbox.program = no-bwrap").trouble())
         .isEqualTo("no-bwrap is missing; install bubblewrap, which needs Linux");
   }
+
+  /** As bubblewrap does in a container, whose /proc/sys is read-only. */
+  @Test
+  void aSandboxDoesWithoutForbiddingNamespacesWhereThatFails() throws IOException {
+    Path program = top.resolve("bwrap");
+    Files.writeString(program, "#!/bin/sh\ncase \"$*\" in *--disable-userns*) exit 1 ;; esac\n");
+    assertThat(program.toFile().setExecutable(true)).isTrue();
+    assertThat(sandboxes("troupe.mapreduce.task.sandbox.program = \"" + program + "\"").trouble())
+        .isEmpty();
+  }
 }
