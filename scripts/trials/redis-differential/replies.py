@@ -1,0 +1,73 @@
+"""The comparison of two replies, apart from what Redis leaves open."""
+import re
+
+from resp import Reply
+
+UNORDERED = {"SMEMBERS", "SINTER", "SUNION", "SDIFF", "HKEYS", "HVALS", "KEYS"}
+TIMES = {"TTL", "EXPIRETIME"}
+CLOCKS_APART_SECONDS = 600
+
+
+class Difference(Exception):
+    """Replies that must be equal, and are not."""
+
+    def __init__(self, words, store, redis, why="replies differ"):
+        super().__init__(why)
+        self.words, self.store, self.redis, self.why = words, store, redis, why
+
+
+def pairs(items):
+    return list(zip(items[::2], items[1::2]))
+
+
+def in_order(name, reply):
+    if reply.items() and name in UNORDERED:
+        return Reply(reply.kind, sorted(reply.value, key=str))
+    if reply.items() and name == "HGETALL" and len(reply.value) % 2 == 0:
+        return Reply(reply.kind, [item for pair in sorted(pairs(reply.value), key=str) for item in pair])
+    return reply
+
+
+def without_minus_zero(reply):
+    if isinstance(reply.value, list):
+        return Reply(reply.kind, [without_minus_zero(item) for item in reply.value])
+    return Reply(reply.kind, "0") if reply.value == "-0" and reply.kind in "$," else reply
+
+
+def without_details(error):
+    return re.sub(r"\b[0-9a-f]{40}\b", "SHA", error)
+
+
+class Judge:
+    """Raises a Difference, or notes errors of the same code whose words differ."""
+
+    def __init__(self):
+        self.wordings = {}
+        self.signs_of_zero = 0
+
+    def compare(self, words, store, redis, inner=()):
+        """`inner` are the commands of a transaction or script, whose reply lists theirs."""
+        if store == redis:
+            return
+        name = words[0].upper()
+        if inner and store.kind == redis.kind and len(store.items()) == len(redis.items()) == len(inner):
+            for command, ours, theirs in zip(inner, store.value, redis.value):
+                try:
+                    self.compare(command, ours, theirs)
+                except Difference as difference:
+                    difference.why += f" inside {name}"
+                    raise
+        elif store.kind == redis.kind == "-" and store.value.split()[:1] == redis.value.split()[:1]:
+            kind = (without_details(store.value), without_details(redis.value))
+            self.wordings.setdefault(kind, []).append(words)
+        elif name in TIMES and store.kind == redis.kind == ":":
+            ours, theirs = int(store.value), int(redis.value)
+            if min(ours, theirs) < 0 or abs(ours - theirs) > CLOCKS_APART_SECONDS:
+                raise Difference(words, store, redis)
+        elif name.startswith(("Z", "BZ")):
+            # Redis keeps the sign of a score of -0 in large sorted sets, and drops it in small ones.
+            if without_minus_zero(store) != without_minus_zero(redis):
+                raise Difference(words, without_minus_zero(store), without_minus_zero(redis))
+            self.signs_of_zero += 1
+        elif in_order(name, store) != in_order(name, redis):
+            raise Difference(words, in_order(name, store), in_order(name, redis))
