@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
       FailoverCommand.class,
       RecoveryCommand.class,
       SnapshotCommand.class,
+      StallsCommand.class,
       ServerCommand.class,
       GroupsServerCommand.class,
       NodeCommand.class,

@@ -2,10 +2,12 @@ package dev.troupe.bench.cli;
 
 import dev.troupe.bench.drive.DiskProbe;
 import dev.troupe.bench.redis.MissingProgramException;
+import dev.troupe.bench.redis.Operation;
 import dev.troupe.bench.redis.RedisBench;
 import dev.troupe.bench.redis.RedisBenchmark;
 import dev.troupe.bench.redis.RedisPlan;
 import dev.troupe.bench.redis.RedisStore;
+import dev.troupe.bench.redis.Shares;
 import dev.troupe.bench.redis.Store;
 import dev.troupe.bench.redis.TroupeStore;
 import dev.troupe.bench.result.Machine;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -33,8 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = RedisCommand.NAME,
     description = {
-      "Measures SET and GET beside Redis, by redis-benchmark.",
-      "Three nodes take turns with one redis-server. Both sides sync each write."
+      "Measures strings and collections beside Redis.",
+      "Three nodes take turns with one redis-server. Both sides sync each write. The load is redis-benchmark."
     })
 final class RedisCommand implements Callable<Integer> {
 
@@ -66,6 +69,14 @@ final class RedisCommand implements Callable<Integer> {
       defaultValue = "5",
       description = "Runs, each with servers started anew (default: ${DEFAULT-VALUE}).")
   private int runs;
+
+  @Option(
+      names = "--loads",
+      paramLabel = "LOAD",
+      split = ",",
+      defaultValue = "set,get,hset,queue,zadd",
+      description = "What is measured; queue is LPUSH with RPOP (default: ${DEFAULT-VALUE}).")
+  private Set<Operation> operations;
 
   @Option(
       names = "--lease",
@@ -105,7 +116,7 @@ final class RedisCommand implements Callable<Integer> {
       for (Transport transport : transports.ours(tls)) {
         TroupeStore ours = delivered.over(transport);
         stores.add(ours);
-        if (lease) {
+        if (lease && operations.contains(Operation.GET)) {
           stores.add(ours.withLease());
         }
       }
@@ -113,6 +124,7 @@ final class RedisCommand implements Callable<Integer> {
     }
     return new RedisPlan(
         stores,
+        operations,
         runs,
         Duration.ofSeconds(warmUp),
         Duration.ofSeconds(seconds),
@@ -128,10 +140,11 @@ final class RedisCommand implements Callable<Integer> {
     plan.stores()
         .forEach(each -> err.println(each.name() + " " + each.version() + ": " + each.setup()));
     Samples samples = new RedisBench(plan, tool, err::println).run();
-    out.println(new Table(samples, plan.stores(), "load").of(RedisPlan.LOADS));
+    out.println(new Table(samples, plan.stores(), "load").of(plan.loads()));
+    Shares.of(samples, plan.stores(), plan.loads()).ifPresent(table -> out.println("\n" + table));
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     Path file = json == null ? folder.resolve(Report.name(NAME, now) + ".json") : json;
-    new Report(NAME, machine, plan.figures(), plan.stores(), RedisPlan.LOADS, samples)
+    new Report(NAME, machine, plan.figures(), plan.stores(), plan.loads(), samples)
         .writeTo(file, now);
     err.println("all samples are in " + file);
     return ExitCode.OK;

@@ -9,6 +9,7 @@ import dev.troupe.bench.result.Sample;
 import dev.troupe.bench.result.Samples;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
@@ -54,15 +55,42 @@ public final class RedisBench {
       Tool client = tls && tool instanceof RedisBenchmark own ? own.trusting(certificate) : tool;
       Loader loader = new Loader(client, servers, tls);
       if (store.needsWarmUp()) {
-        loader.warmUp(RedisPlan.loads(store), plan.warmUp());
+        loader.warmUp(plan.loads(store), plan.warmUp());
+        deleteCollections(servers);
       }
       Meter meter = new Meter(servers.processes());
-      for (RedisLoad load : RedisPlan.loads(store)) {
-        Sample sample = measure(loader, load, meter);
+      for (RedisLoad load : plan.loads(store)) {
+        Sample sample =
+            load.operation().shape() == Shape.STRING
+                ? measure(loader, load, meter)
+                : measureOnCollection(servers, loader, load, meter);
         samples.add(store.name(), load, sample);
         progress.accept(line(run, store, load, sample));
       }
       count(servers);
+    }
+  }
+
+  /** The collection is there only meanwhile, so that it adds nothing to other loads' snapshots. */
+  private Sample measureOnCollection(
+      StoreServers servers, Loader loader, RedisLoad load, Meter meter)
+      throws IOException, InterruptedException {
+    Operation operation = load.operation();
+    try (StoreClient client = StoreClient.to(servers.port())) {
+      client.fill(operation.shape(), operation.elements(), RedisPlan.VALUE_BYTES);
+    }
+    Sample sample = measure(loader, load, meter);
+    try (StoreClient client = StoreClient.to(servers.port())) {
+      client.expectCount(operation.shape(), operation.elements());
+      client.call(List.of("DEL", operation.shape().key()));
+    }
+    return sample;
+  }
+
+  private static void deleteCollections(StoreServers servers)
+      throws IOException, InterruptedException {
+    try (StoreClient client = StoreClient.to(servers.port())) {
+      client.call(List.of("DEL", Shape.HASH.key(), Shape.LIST.key(), Shape.ZSET.key()));
     }
   }
 
@@ -90,16 +118,13 @@ public final class RedisBench {
 
   private static void fill(StoreServers servers) throws IOException, InterruptedException {
     try (StoreClient client = StoreClient.to(servers.port())) {
-      client.fill(RedisPlan.KEYS, RedisPlan.VALUE_BYTES);
+      client.fill(Shape.STRING, RedisPlan.KEYS, RedisPlan.VALUE_BYTES);
     }
   }
 
   private static void count(StoreServers servers) throws IOException, InterruptedException {
     try (StoreClient client = StoreClient.to(servers.port())) {
-      long keys = client.count();
-      if (keys != RedisPlan.KEYS) {
-        throw new IllegalStateException(keys + " keys after the turn, not " + RedisPlan.KEYS);
-      }
+      client.expectCount(Shape.STRING, RedisPlan.KEYS);
     }
   }
 

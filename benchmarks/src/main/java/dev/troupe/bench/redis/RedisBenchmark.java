@@ -54,10 +54,16 @@ public final class RedisBenchmark implements Tool {
   public ToolFigures run(int port, RedisLoad load, long requests, Duration expected)
       throws IOException, InterruptedException {
     Duration limit = expected.multipliedBy(SLOWER).plus(AT_LEAST);
-    List<String> command = new ArrayList<>(command(path, port, load, requests));
-    command.addAll(tlsOptions);
-    Program.Said said = Program.run(command, limit);
-    return ToolFigures.of(said.out(), load.kind());
+    List<ToolFigures.Part> parts = new ArrayList<>();
+    for (long each : load.calls(requests)) {
+      List<String> command = new ArrayList<>(command(path, port, load, each));
+      command.addAll(tlsOptions);
+      Program.Said said = Program.run(command, limit);
+      for (String test : load.operation().tests()) {
+        parts.add(new ToolFigures.Part(each, ToolFigures.of(said.out(), test)));
+      }
+    }
+    return ToolFigures.together(parts);
   }
 
   static List<String> command(String path, int port, RedisLoad load, long requests) {
@@ -68,7 +74,7 @@ public final class RedisBenchmark implements Tool {
         "-p",
         Integer.toString(port),
         "-t",
-        load.kind().toLowerCase(Locale.ROOT),
+        String.join(",", load.operation().tests()).toLowerCase(Locale.ROOT),
         "-c",
         Integer.toString(load.clients()),
         "-P",

@@ -6,11 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 
 /**
  * What is measured, and for how long. Each store has its turn in each run, on folders that are new.
  *
  * @param stores measured in turn, in this order
+ * @param operations whose loads are measured
  * @param runs how often each has its turn
  * @param warmUp before the first measurement of a turn of a store that needs it, shared out among
  *     its loads
@@ -18,7 +20,12 @@ import java.util.OptionalDouble;
  * @param folder where servers write; deleted after each turn that went well
  */
 public record RedisPlan(
-    List<Store> stores, int runs, Duration warmUp, Duration measured, Path folder) {
+    List<Store> stores,
+    Set<Operation> operations,
+    int runs,
+    Duration warmUp,
+    Duration measured,
+    Path folder) {
 
   /** Connections of redis-benchmark. */
   private static final int CLIENTS = 64;
@@ -34,18 +41,30 @@ public record RedisPlan(
   /** All loads, in the order in which a turn measures them. */
   public static final List<RedisLoad> LOADS =
       List.of(
-          new RedisLoad(true, CLIENTS, PIPELINE, OptionalDouble.of(0.6)),
-          new RedisLoad(true, CLIENTS, 1, OptionalDouble.empty()),
-          new RedisLoad(false, CLIENTS, PIPELINE, OptionalDouble.of(0.3)),
-          new RedisLoad(false, CLIENTS, 1, OptionalDouble.of(0.6)));
+          new RedisLoad(Operation.SET, CLIENTS, PIPELINE, OptionalDouble.of(0.6)),
+          new RedisLoad(Operation.SET, CLIENTS, 1, OptionalDouble.empty()),
+          new RedisLoad(Operation.GET, CLIENTS, PIPELINE, OptionalDouble.of(0.3)),
+          new RedisLoad(Operation.GET, CLIENTS, 1, OptionalDouble.of(0.6)),
+          new RedisLoad(Operation.HSET, CLIENTS, PIPELINE, OptionalDouble.empty()),
+          new RedisLoad(Operation.HSET, CLIENTS, 1, OptionalDouble.empty()),
+          new RedisLoad(Operation.QUEUE, CLIENTS, PIPELINE, OptionalDouble.empty()),
+          new RedisLoad(Operation.QUEUE, CLIENTS, 1, OptionalDouble.empty()),
+          new RedisLoad(Operation.ZADD, CLIENTS, PIPELINE, OptionalDouble.empty()),
+          new RedisLoad(Operation.ZADD, CLIENTS, 1, OptionalDouble.empty()));
 
   public RedisPlan {
     stores = List.copyOf(stores);
+    operations = Set.copyOf(operations);
+  }
+
+  /** Those of its operations. */
+  public List<RedisLoad> loads() {
+    return LOADS.stream().filter(load -> operations.contains(load.operation())).toList();
   }
 
   /** Those under which a store is measured. */
-  static List<RedisLoad> loads(Store store) {
-    return LOADS.stream().filter(store::measuredUnder).toList();
+  List<RedisLoad> loads(Store store) {
+    return loads().stream().filter(store::measuredUnder).toList();
   }
 
   /** What reports tell of it, beside the stores and loads. */

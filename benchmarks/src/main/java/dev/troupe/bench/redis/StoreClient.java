@@ -12,9 +12,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 
-/** As much of a Redis client as it takes to fill a store and to count what is in it. */
+/**
+ * As much of a Redis client as it takes to fill a store, to change it and to count what is in it.
+ */
 final class StoreClient implements Closeable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -45,17 +48,17 @@ final class StoreClient implements Closeable {
     }
   }
 
-  /** Puts all keys that redis-benchmark will draw from, under the names that it gives them. */
-  void fill(int keys, int valueBytes) throws IOException {
+  /** Puts all elements that redis-benchmark will draw from, under the names that it gives them. */
+  void fill(Shape shape, int elements, int valueBytes) throws IOException {
     String value = "v".repeat(valueBytes);
-    for (int first = 0; first < keys; first += BATCH) {
-      int next = Math.min(keys, first + BATCH);
-      for (int key = first; key < next; key++) {
-        put("SET", key(key), value);
+    for (int first = 0; first < elements; first += BATCH) {
+      int next = Math.min(elements, first + BATCH);
+      for (int number = first; number < next; number++) {
+        put(shape.add(number, value));
       }
       out.flush();
-      for (int key = first; key < next; key++) {
-        expect("+OK", reply());
+      for (int number = first; number < next; number++) {
+        success();
       }
     }
   }
@@ -65,20 +68,45 @@ final class StoreClient implements Closeable {
     return String.format(Locale.ROOT, "key:%012d", number);
   }
 
-  /** How many keys there are. */
-  long count() throws IOException {
-    put("DBSIZE");
-    out.flush();
-    String reply = reply();
-    if (!reply.startsWith(":")) {
-      throw new IOException("not a number: " + reply);
+  /**
+   * Counts the elements.
+   *
+   * @throws IllegalStateException unless there are so many
+   */
+  void expectCount(Shape shape, long wanted) throws IOException {
+    String reply = call(shape.count());
+    if (!reply.equals(":" + wanted)) {
+      throw new IllegalStateException(
+          shape.count().get(0) + " is answered " + reply + ", not :" + wanted);
     }
-    return Long.parseLong(reply.substring(1));
+  }
+
+  /**
+   * Runs a command whose reply is no array.
+   *
+   * @return the reply's first line
+   * @throws IOException if that is an error or null
+   */
+  String call(List<String> command) throws IOException {
+    put(command);
+    out.flush();
+    return success();
+  }
+
+  private String success() throws IOException {
+    String reply = reply();
+    if (reply.startsWith("-") || reply.equals("$-1")) {
+      throw new IOException("no success: " + reply);
+    }
+    if (reply.startsWith("$")) {
+      in.skipNBytes(Long.parseLong(reply.substring(1)) + "\r\n".length());
+    }
+    return reply;
   }
 
   /** Succeeds if the server serves. */
   void ping() throws IOException {
-    put("PING");
+    put(List.of("PING"));
     out.flush();
     expect("+PONG", reply());
   }
@@ -90,8 +118,8 @@ final class StoreClient implements Closeable {
   }
 
   /** An array of strings, all of them ASCII. */
-  private void put(String... command) throws IOException {
-    StringBuilder text = new StringBuilder("*").append(command.length).append("\r\n");
+  private void put(List<String> command) throws IOException {
+    StringBuilder text = new StringBuilder("*").append(command.size()).append("\r\n");
     for (String part : command) {
       text.append('$').append(part.length()).append("\r\n").append(part).append("\r\n");
     }

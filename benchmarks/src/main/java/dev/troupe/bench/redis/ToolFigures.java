@@ -49,6 +49,29 @@ public record ToolFigures(double perSecond, double p50Millis, double p99Millis, 
         number(row, "max_latency_ms", csv));
   }
 
+  /** One of several tests that ran one after the other. */
+  record Part(long requests, ToolFigures told) {}
+
+  /** The rate of all parts; their percentiles cannot be joined, so these are the parts' means. */
+  static ToolFigures together(List<Part> parts) {
+    if (parts.size() == 1) {
+      return parts.get(0).told();
+    }
+    double requests = 0;
+    double seconds = 0;
+    double p50 = 0;
+    double p99 = 0;
+    double max = 0;
+    for (Part part : parts) {
+      requests += (double) part.requests();
+      seconds += (double) part.requests() / part.told().perSecond();
+      p50 += (double) part.requests() * part.told().p50Millis();
+      p99 += (double) part.requests() * part.told().p99Millis();
+      max = Math.max(max, part.told().maxMillis());
+    }
+    return new ToolFigures(requests / seconds, p50 / requests, p99 / requests, max);
+  }
+
   /** No cell of its has a comma in it. */
   private static List<String> cells(String line) {
     return Arrays.stream(line.strip().split(",", -1))

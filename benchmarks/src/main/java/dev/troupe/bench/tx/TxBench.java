@@ -3,6 +3,7 @@ package dev.troupe.bench.tx;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.redis.Operation;
 import dev.troupe.bench.redis.RedisBenchmark;
 import dev.troupe.bench.redis.RedisLoad;
 import dev.troupe.bench.redis.ToolFigures;
@@ -126,7 +127,8 @@ public record TxBench(
   private Stint turn(RedisBenchmark tool, TroupeNodes nodes, int port, Work work, Duration about)
       throws Exception {
     long requests = Math.max(1, about.toSeconds()) * REQUESTS_A_SECOND;
-    RedisLoad load = new RedisLoad(work.name().equals("SET"), clients, 1, OptionalDouble.empty());
+    Operation operation = work.name().equals("SET") ? Operation.SET : Operation.GET;
+    RedisLoad load = new RedisLoad(operation, clients, 1, OptionalDouble.empty());
     AtomicReference<ToolFigures> told = new AtomicReference<>();
     Stint timed =
         new StopWatch(nodes.processes())

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class LoaderTest {
 
-  private static final RedisLoad SETS = new RedisLoad(true, 10, 1, OptionalDouble.empty());
-  private static final RedisLoad GETS = new RedisLoad(false, 10, 1, OptionalDouble.empty());
+  private static final RedisLoad SETS = new RedisLoad(Operation.SET, 10, 1, OptionalDouble.empty());
+  private static final RedisLoad GETS = new RedisLoad(Operation.GET, 10, 1, OptionalDouble.empty());
 
   private final List<String> asked = new ArrayList<>();
   private final Loader loader = new Loader(this::answer, new LeaderMoves(), false);

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class RedisLoadTest {
 
-  private static final RedisLoad SETS = new RedisLoad(true, 64, 16, OptionalDouble.empty());
+  private static final RedisLoad SETS =
+      new RedisLoad(Operation.SET, 64, 16, OptionalDouble.empty());
 
   @Test
   void asksForWholeRounds() {
@@ -34,10 +35,19 @@ class RedisLoadTest {
   }
 
   @Test
+  void aQueueIsFilledAndEmptiedInPartsOfABoundedLength() {
+    RedisLoad queue = new RedisLoad(Operation.QUEUE, 64, 16, OptionalDouble.empty());
+    assertThat(queue.requests(Duration.ZERO, 1)).isEqualTo(2048);
+    assertThat(queue.calls(409_600)).containsExactly(99_328L, 99_328L, 6_144L);
+    assertThat(RedisBenchmark.command("tool", 1, queue, 1024)).containsSequence("-t", "lpush,rpop");
+    assertThat(SETS.calls(409_600)).containsExactly(409_600L);
+  }
+
+  @Test
   void needsAConnectionAndACommand() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new RedisLoad(true, 0, 1, OptionalDouble.empty()));
+        .isThrownBy(() -> new RedisLoad(Operation.SET, 0, 1, OptionalDouble.empty()));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new RedisLoad(true, 1, 0, OptionalDouble.empty()));
+        .isThrownBy(() -> new RedisLoad(Operation.SET, 1, 0, OptionalDouble.empty()));
   }
 }

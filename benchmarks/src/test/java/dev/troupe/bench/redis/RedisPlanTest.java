@@ -7,6 +7,7 @@ import dev.troupe.bench.result.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RedisPlanTest {
@@ -15,16 +16,43 @@ class RedisPlanTest {
       new TroupeStore(Path.of("troupe"), "1", Transport.DEFAULT, false);
 
   @Test
-  void setsAndGetsBothWithAndWithoutAPipeline() {
+  void eachOperationBothWithAndWithoutAPipeline() {
     assertThat(RedisPlan.LOADS)
         .extracting(load -> load.kind() + " " + load.label())
-        .containsExactly("SET -c64 -P16", "SET -c64 -P1", "GET -c64 -P16", "GET -c64 -P1");
+        .containsExactly(
+            "SET -c64 -P16",
+            "SET -c64 -P1",
+            "GET -c64 -P16",
+            "GET -c64 -P1",
+            "HSET -c64 -P16",
+            "HSET -c64 -P1",
+            "QUEUE -c64 -P16",
+            "QUEUE -c64 -P1",
+            "ZADD -c64 -P16",
+            "ZADD -c64 -P1");
+  }
+
+  private static RedisPlan plan(Operation... operations) {
+    return new RedisPlan(
+        List.of(OURS),
+        Set.of(operations),
+        3,
+        Duration.ofSeconds(60),
+        Duration.ofSeconds(10),
+        Path.of("x"));
+  }
+
+  @Test
+  void measuresOnlyWhatIsChosen() {
+    assertThat(plan(Operation.ZADD, Operation.SET).loads(OURS))
+        .extracting(RedisLoad::kind)
+        .containsExactly("SET", "SET", "ZADD", "ZADD");
   }
 
   @Test
   void theLeaseIsMeasuredForReadsAlone() {
-    assertThat(RedisPlan.loads(OURS)).isEqualTo(RedisPlan.LOADS);
-    assertThat(RedisPlan.loads(OURS.withLease()))
+    assertThat(plan(Operation.values()).loads(OURS)).isEqualTo(RedisPlan.LOADS);
+    assertThat(plan(Operation.values()).loads(OURS.withLease()))
         .isNotEmpty()
         .isEqualTo(RedisPlan.LOADS.stream().filter(load -> !load.write()).toList());
   }
@@ -39,10 +67,7 @@ class RedisPlanTest {
 
   @Test
   void reportsTellWhatWasAskedFor() {
-    RedisPlan plan =
-        new RedisPlan(
-            List.of(OURS), 3, Duration.ofSeconds(60), Duration.ofSeconds(10), Path.of("x"));
-    assertThat(plan.figures())
+    assertThat(plan(Operation.values()).figures())
         .hasToString("{runs=3, warmUpSeconds=60, seconds=10, valueBytes=256, keys=100000}");
     assertThat(RedisPlan.LOADS.stream().map(Point::aim).filter(aim -> aim.isPresent())).hasSize(3);
   }

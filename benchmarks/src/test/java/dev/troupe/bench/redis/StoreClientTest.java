@@ -45,8 +45,8 @@ class StoreClientTest {
   void putsTheKeysThatTheToolDrawsFrom() throws IOException {
     CompletableFuture<String> heard = replying("+OK\r\n+OK\r\n:2\r\n");
     try (StoreClient client = StoreClient.to(server.getLocalPort())) {
-      client.fill(2, 3);
-      assertThat(client.count()).isEqualTo(2);
+      client.fill(Shape.STRING, 2, 3);
+      client.expectCount(Shape.STRING, 2);
     }
     assertThat(heard.join())
         .isEqualTo(
@@ -58,12 +58,23 @@ class StoreClientTest {
   }
 
   @Test
+  void readsPastAValueAndNoticesAMissingElement() throws IOException {
+    replying("$3\r\nvvv\r\n:1\r\n");
+    try (StoreClient client = StoreClient.to(server.getLocalPort())) {
+      assertThat(client.call(Shape.LIST.change(0, "v", 0))).isEqualTo("$3");
+      assertThatThrownBy(() -> client.expectCount(Shape.LIST, 2))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessage("LLEN is answered :1, not :2");
+    }
+  }
+
+  @Test
   void anErrorIsNoSuccess() throws IOException {
     replying("-OOM full\r\n");
     try (StoreClient client = StoreClient.to(server.getLocalPort())) {
-      assertThatThrownBy(() -> client.fill(1, 1))
+      assertThatThrownBy(() -> client.fill(Shape.STRING, 1, 1))
           .isInstanceOf(IOException.class)
-          .hasMessage("not +OK: -OOM full");
+          .hasMessage("no success: -OOM full");
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,5 +66,12 @@ class ToolFiguresTest {
     assertThatThrownBy(() -> ToolFigures.of(HEAD + "\"SET\",\"59171.60\"\n", "SET"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("no number as p50_latency_ms");
+  }
+
+  @Test
+  void partsAddTheirTimes() {
+    ToolFigures.Part quick = new ToolFigures.Part(600, new ToolFigures(600, 1, 2, 9));
+    ToolFigures.Part slow = new ToolFigures.Part(600, new ToolFigures(200, 3, 4, 5));
+    assertThat(ToolFigures.together(List.of(quick, slow))).isEqualTo(new ToolFigures(300, 2, 3, 9));
   }
 }

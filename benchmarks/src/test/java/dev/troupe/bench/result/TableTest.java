@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.bench.peer.Peer;
 import dev.troupe.bench.peer.Peers;
 import dev.troupe.bench.plan.Load;
+import dev.troupe.bench.redis.Operation;
 import dev.troupe.bench.redis.RedisLoad;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -16,7 +17,7 @@ class TableTest {
 
   private static final Load WRITES = new Load(true, 64);
   private static final Load READS = new Load(false, 64);
-  private static final Point AIMED = new RedisLoad(false, 64, 16, OptionalDouble.of(0.6));
+  private static final Point AIMED = new RedisLoad(Operation.GET, 64, 16, OptionalDouble.of(0.6));
   private static final Peer OURS = new NamedPeer("ours", true);
 
   private final Samples samples = new Samples();
