@@ -1,6 +1,5 @@
 package dev.troupe.bench.redis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.TroupeNodes;
@@ -79,17 +78,17 @@ public final class StallBench {
         round(client, shape, micros);
       }
       micros.reset();
-      JsonNode before = nodes.status();
+      long commit = client.info("commit");
+      long term = client.info("term");
       for (int round = 0; round < plan.rounds(); round++) {
         round(client, shape, micros);
       }
-      JsonNode after = nodes.status();
-      if (greatest(after, "snapshotIndex") <= greatest(before, "commit")) {
+      if (client.info("snapshot_index") <= commit) {
         throw new IllegalStateException("no snapshot was taken; logs are in " + plan.folder());
       }
       client.call(List.of("DEL", PADDING.get(1)));
       client.expectCount(shape, plan.elements());
-      return Stalls.Turn.of(shape, micros, greatest(after, "term") - greatest(before, "term"));
+      return Stalls.Turn.of(shape, micros, client.info("term") - term);
     }
   }
 
@@ -106,18 +105,5 @@ public final class StallBench {
     long begin = System.nanoTime();
     client.call(command);
     micros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin));
-  }
-
-  /** Of a figure that a status has for each member of the store. */
-  static long greatest(JsonNode status, String figure) {
-    long greatest = 0;
-    for (JsonNode node : status.path("nodes")) {
-      for (JsonNode member : node.path("groups")) {
-        if (member.path("group").asText().equals("kv")) {
-          greatest = Math.max(greatest, member.path(figure).asLong());
-        }
-      }
-    }
-    return greatest;
   }
 }

@@ -93,6 +93,23 @@ final class StoreClient implements Closeable {
     return success();
   }
 
+  /** A number that {@code INFO} tells of the node's member. */
+  long info(String name) throws IOException {
+    put(List.of("INFO", "troupe"));
+    out.flush();
+    String head = reply();
+    if (!head.startsWith("$")) {
+      throw new IOException("no success: " + head);
+    }
+    byte[] text = in.readNBytes(Integer.parseInt(head.substring(1)) + "\r\n".length());
+    return new String(text, StandardCharsets.US_ASCII)
+        .lines()
+        .filter(line -> line.startsWith(name + ":"))
+        .map(line -> Long.parseLong(line.substring(name.length() + 1)))
+        .findFirst()
+        .orElseThrow(() -> new IOException("INFO has no " + name));
+  }
+
   private String success() throws IOException {
     String reply = reply();
     if (reply.startsWith("-") || reply.equals("$-1")) {

@@ -2,8 +2,6 @@ package dev.troupe.bench.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class StallsTest {
@@ -26,14 +24,5 @@ class StallsTest {
   void doesWithoutStrings() {
     stalls.add(new Stalls.Turn(Shape.HASH, 1, 2, 40, 0));
     assertThat(stalls.table()).contains(" - ");
-  }
-
-  @Test
-  void readsOnlyTheStoresMembersInAStatus() throws IOException {
-    String status =
-        """
-        {"nodes": [{"groups": [{"group": "kv", "term": 2}, {"group": "gfs", "term": 9}]},
-                   {"groups": [{"group": "kv", "term": 3}]}]}""";
-    assertThat(StallBench.greatest(new ObjectMapper().readTree(status), "term")).isEqualTo(3);
   }
 }

@@ -69,6 +69,15 @@ class StoreClientTest {
   }
 
   @Test
+  void readsANumberOfInfo() throws IOException {
+    replying("$19\r\nterms:1\r\nterm:234\r\n\r\n+PONG\r\n");
+    try (StoreClient client = StoreClient.to(server.getLocalPort())) {
+      assertThat(client.info("term")).isEqualTo(234);
+      client.ping();
+    }
+  }
+
+  @Test
   void anErrorIsNoSuccess() throws IOException {
     replying("-OOM full\r\n");
     try (StoreClient client = StoreClient.to(server.getLocalPort())) {
