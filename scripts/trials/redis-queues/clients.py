@@ -103,7 +103,8 @@ class Library:
         (self.folder / "stop").touch()
         self.wait_for("the producer's checks", lambda: self.processes["producer"].poll() == 0, seconds=400)
         with suppress(Failure):  # The verdict counts what is missing.
-            self.wait_for("the last jobs", lambda: not self.lost())
+            while missing := len(self.lost()):  # A worker that lags gets time as long as it gains.
+                self.wait_for("the last jobs", lambda: len(self.lost()) < missing)
 
     def judge(self, kills):
         acknowledged, done, errors = self.lines("acknowledged"), Counter(self.lines("done")), self.lines("errors")
