@@ -34,6 +34,13 @@ def without_minus_zero(reply):
     return Reply(reply.kind, "0") if reply.value == "-0" and reply.kind in "$," else reply
 
 
+def as_numbers(reply):
+    if isinstance(reply.value, list):
+        return [as_numbers(item) for item in reply.value]
+    is_number = reply.kind in "$," and re.fullmatch(r"-?[0-9.]+(e[-+][0-9]+)?", reply.value or "")
+    return float(reply.value) if is_number else reply
+
+
 def without_details(error):
     return re.sub(r"\b[0-9a-f]{40}\b", "SHA", error)
 
@@ -52,6 +59,9 @@ class Judge:
         name = words[0].upper()
         if inner and store.kind == redis.kind and len(store.items()) == len(redis.items()) == len(inner):
             for command, ours, theirs in zip(inner, store.value, redis.value):
+                # A script's doubles have 17 digits, as in Redis 7.0.
+                if name == "EVAL" and command[0].startswith("Z") and as_numbers(ours) == as_numbers(theirs):
+                    continue
                 try:
                     self.compare(command, ours, theirs)
                 except Difference as difference:

@@ -46,7 +46,8 @@ class Workload:
         return [Step(self.perhaps_spoilt(grammar.draw(self.random, self.values)))]
 
     def perhaps_spoilt(self, words):
-        if self.random.random() > 0.06 or words[0] == "DUMP" or words[:2] == ["ZADD", "lex"]:
+        # After a refused SELECT the store serves no keys, on purpose.
+        if self.random.random() > 0.06 or words[0] in ("DUMP", "SELECT") or words[:2] == ["ZADD", "lex"]:
             return words
         at = self.random.randint(1, len(words))
         junk = self.random.choice(JUNK)
@@ -70,14 +71,16 @@ class Workload:
         return commands
 
     def transaction(self):
-        inner = tuple(map(self.perhaps_spoilt, self.inner_commands(lambda words: True)))
+        inner = tuple(map(self.perhaps_spoilt, self.inner_commands(lambda words: words[0] != "KEYS")))
         end = Step(["EXEC"], inner) if self.random.random() < 0.95 else Step(["DISCARD"])
         return [Step(["MULTI"]), *map(Step, inner), end]
 
     def script(self):
         # Redis 7.0 refuses blocking commands in scripts, and later releases run them.
         inner = self.inner_commands(lambda words: words[0] not in BLOCKING and "BLOCK" not in words)
-        if not self.several_groups:  # there a spoilt command could name an undeclared key
+        if self.several_groups:  # a script reaches only its declared keys, which are of one database
+            inner = [words for words in inner if words[0] not in ("SELECT", "MOVE") and "DB" not in words]
+        else:
             inner = [self.perhaps_spoilt(words) for words in inner]
         keys = sorted({word for words in inner for word in words if word in KEYS})
         source = SCRIPT % (self.random.choice([2, 2, 3]), self.random.choice(["call", "pcall"]))

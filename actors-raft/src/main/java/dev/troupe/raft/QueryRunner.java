@@ -20,6 +20,8 @@ final class QueryRunner {
   /** One query of a read. */
   record Asked(ClientMessage.Read read, int place, long timeMillis) {}
 
+  private static final long HELD_LOOK_MILLIS = 250;
+
   private final ActorContext<RaftApplier.Command> context;
   private final RaftSetup setup;
   private final Parent member;
@@ -29,6 +31,7 @@ final class QueryRunner {
   private final Queue<Asked> slow = new ArrayDeque<>();
   private final Queue<Asked> awaitingEntries = new ArrayDeque<>();
   private boolean slowUnderWay;
+  private long lookedAtHeld;
   private long appliedIndex;
   private long appliedTime;
   private long nextDeadline = Long.MAX_VALUE;
@@ -51,6 +54,11 @@ final class QueryRunner {
   void onRead(ClientMessage.Read read, long timeMillis) {
     ReplySender replies = replies(read);
     long time = Math.max(timeMillis, appliedTime);
+    if (Math.abs(time - lookedAtHeld) >= HELD_LOOK_MILLIS) {
+      // In an idle group no entry ends a wait, but the client's next asking does.
+      lookedAtHeld = time;
+      answerWaiting();
+    }
     int answered = 0;
     for (int place = 0; place < read.queries().size(); place++) {
       prefetch.queries(read.queries(), place);
@@ -66,6 +74,10 @@ final class QueryRunner {
     appliedIndex = index;
     appliedTime = timeMillis;
     nextDeadline = deadline;
+    answerWaiting();
+  }
+
+  private void answerWaiting() {
     int answered = 0;
     for (int left = awaitingEntries.size(); left > 0; left--) {
       Asked next = awaitingEntries.remove();
@@ -89,7 +101,7 @@ final class QueryRunner {
       }
       long now = Math.max(time, appliedTime);
       byte[] answer = machine.query(query, now);
-      if (machine.holdsBack(query, answer, now)) {
+      if (machine.holdsBack(query, answer, Math.max(now, lookedAtHeld))) {
         return waitIn(awaitingEntries, new Asked(read, place, time), replies);
       }
       replies.add(read.batch(), place, answer);

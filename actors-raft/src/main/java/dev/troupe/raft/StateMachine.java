@@ -66,8 +66,8 @@ public interface StateMachine {
 
   /**
    * True if this answer would only make the client ask again. The query then waits, and is run
-   * again whenever entries have been applied. It must not stay true for ever, and must change
-   * nothing.
+   * again whenever entries have been applied, and now and then when other queries come. It must not
+   * stay true for ever, and must change nothing.
    */
   @InternalApi
   default boolean holdsBack(byte[] query, byte[] answer, long timeMillis) {

@@ -7,6 +7,7 @@ import dev.troupe.shards.ShardMessage.Changes;
 import dev.troupe.shards.ShardMessage.Committed;
 import dev.troupe.shards.ShardMessage.Decide;
 import dev.troupe.shards.ShardMessage.Done;
+import dev.troupe.shards.ShardMessage.Effect;
 import dev.troupe.shards.ShardMessage.Executed;
 import dev.troupe.shards.ShardMessage.GetVote;
 import dev.troupe.shards.ShardMessage.KeysMissing;
@@ -16,7 +17,9 @@ import dev.troupe.shards.ShardMessage.Row;
 import dev.troupe.shards.ShardMessage.ScriptsMissing;
 import dev.troupe.shards.ShardMessage.TooLarge;
 import dev.troupe.shards.ShardMessage.Unfinished;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +53,7 @@ final class CommitRules {
   }
 
   /** Empty if the transaction has its locks. */
-  private static Optional<ShardMessage> lock(GroupState state, Prepare ask, long now) {
+  static Optional<ShardMessage> lock(GroupState state, Prepare ask, long now) {
     if (!state.locks.has(ask.id())) {
       Optional<ShardMessage> elsewhere = state.shards.refusal(LockQueue.shardsOf(ask.scope()));
       if (elsewhere.isPresent()) {
@@ -64,13 +67,20 @@ final class CommitRules {
   /** A transaction that the group does not know was committed before. */
   static ShardMessage commit(GroupState state, TransactionId id, Changes changes) {
     Optional<Lock> held = state.locks.release(id);
+    TrialRules.end(state, id, changes.commands());
     held.ifPresent(lock -> state.rows.apply(changes, lock.request().scope().wholeShards()));
+    return new Done();
+  }
+
+  static ShardMessage abort(GroupState state, TransactionId id) {
+    state.locks.release(id);
+    TrialRules.end(state, id, List.of());
     return new Done();
   }
 
   // ---- coordinator
 
-  static ShardMessage decide(GroupState state, Decide ask, long now) {
+  static ShardMessage decide(GroupState state, Decide ask, List<Effect> effects, long now) {
     TransactionId id = ask.own().id();
     if (id.number() <= state.aborted.getOrDefault(id.router(), 0L)) {
       return new Aborted();
@@ -78,15 +88,21 @@ final class CommitRules {
     if (state.lacksScripts(ask.work(), Footprint.of(ask.work().operations()))) {
       return new ScriptsMissing();
     }
-    return lock(state, ask.own(), now).orElseGet(() -> execute(state, ask, now));
+    return lock(state, ask.own(), now).orElseGet(() -> execute(state, ask, effects, now));
   }
 
-  private static ShardMessage execute(GroupState state, Decide ask, long now) {
+  private static ShardMessage execute(
+      GroupState state, Decide ask, List<Effect> effects, long now) {
     Prepare own = ask.own();
     DecisionRows read = new DecisionRows(state, ask);
     Workspace workspace = state.workspace(read::get, now);
+    Map<String, List<byte[]>> commands = new TreeMap<>();
+    Deque<Effect> left = new ArrayDeque<>(effects);
     List<Result> results =
-        Workspace.run(ask.work().operations(), one -> workspace.run(one, state.rows.nextVersion()));
+        Workspace.run(
+            ask.work().operations(),
+            one -> workspace.run(one, state.rows.nextVersion()),
+            index -> takeEffects(index, workspace.hasExecutedLast(), left, commands));
     List<RowKey> missing = read.missing();
     if (!missing.isEmpty()) {
       long bytes = missing.stream().mapToLong(key -> key.bytes().length + KEY_OVERHEAD).sum();
@@ -98,16 +114,34 @@ final class CommitRules {
         .forEach(
             (group, vote) ->
                 changes.put(group, workspace.changesOf(vote.rows().stream().map(Row::key))));
+    changes.replaceAll((group, its) -> its.with(commands.getOrDefault(group, List.of())));
     // To a participant that has only read, commit and abort are the same.
-    changes.values().removeIf(its -> its.rows().isEmpty() && !its.flush());
-    if (changes.values().stream().anyMatch(its -> GroupRows.bytesOf(its.rows()) > own.room())) {
+    changes.values().removeIf(Changes::isEmpty);
+    if (changes.values().stream().anyMatch(its -> its.bytes() > own.room())) {
       return new TooLarge();
     }
-    commit(state, own.id(), workspace.changesOf(read.own()));
+    state.rows.keys.publish(workspace.messages());
+    commit(
+        state,
+        own.id(),
+        workspace.changesOf(read.own()).with(commands.getOrDefault(state.group, List.of())));
     if (!changes.isEmpty()) {
       state.committed.put(own.id(), new Committed(changes, now, now + own.patienceMillis()));
     }
     return new Executed(results, changes);
+  }
+
+  /** False if the later trials have counted on effects that this operation does not have. */
+  private static boolean takeEffects(
+      int operation, boolean executed, Deque<Effect> left, Map<String, List<byte[]>> commands) {
+    while (!left.isEmpty() && left.element().operation() == operation) {
+      if (!executed) {
+        return false;
+      }
+      Effect effect = left.remove();
+      commands.computeIfAbsent(effect.group(), any -> new ArrayList<>()).add(effect.command());
+    }
+    return true;
   }
 
   static ShardMessage inquire(GroupState state, TransactionId id) {

@@ -21,6 +21,9 @@ final class Footprint {
   boolean writes;
   boolean numbered;
 
+  /** It has a command on collections, or a group has found one under its keys. */
+  boolean collections;
+
   static Footprint of(List<Operation> operations) {
     Footprint all = new Footprint();
     operations.forEach(operation -> all.add(operation, KvFootprint.of(operation.command())));
@@ -31,6 +34,7 @@ final class Footprint {
     command.keys().forEach(use -> add(RowKey.of(use.key()), use.readsValue()));
     slots.addAll(command.slots());
     digests.addAll(command.digests());
+    collections |= command.isOfCollections();
     if (operation.session() != null) {
       add(operation.session().name(), true);
       numbered = true;

@@ -4,11 +4,9 @@ import dev.troupe.raft.kv.KvRow;
 import dev.troupe.raft.kv.KvRows;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.shards.ShardMessage.Changes;
-import dev.troupe.shards.ShardMessage.Page;
 import dev.troupe.shards.ShardMessage.Row;
 import dev.troupe.shards.ShardMessage.Scope;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** The keys and sessions of one group. */
@@ -63,21 +61,19 @@ final class GroupRows {
 
   void apply(Changes changes, long lockedShards) {
     if (changes.flush()) {
-      Arrays.stream(Shards.each(lockedShards)).forEach(shard -> clear(keys, shard));
+      for (int shard : Shards.each(lockedShards)) {
+        if (changes.spared() == 0) {
+          clear(keys, shard);
+        } else {
+          keys.clear(
+              Integer.numberOfTrailingZeros(~changes.spared()),
+              Shards.firstSlot(shard),
+              Shards.firstSlot(shard + 1),
+              nextVersion());
+        }
+      }
     }
     write(changes.rows());
-  }
-
-  Page page(int shard, boolean ofSessions, long cursor) {
-    List<Row> rows = new ArrayList<>();
-    long next =
-        (ofSessions ? sessions : keys)
-            .page(
-                Shards.firstSlot(shard),
-                Shards.firstSlot(shard + 1),
-                cursor,
-                (key, row) -> rows.add(new Row(new RowKey(ofSessions, key), row)));
-    return new Page(rows, next, version + 1);
   }
 
   /** A key that is not there may have been there while another group had its shard. */
@@ -94,12 +90,13 @@ final class GroupRows {
     table.clear(Shards.firstSlot(shard), Shards.firstSlot(shard + 1), nextVersion());
   }
 
-  /** Not less than the rows take in a message. */
+  /** About what the rows take in a message; {@link ShardSettings#roomForRows} leaves a margin. */
   static long bytesOf(List<Row> rows) {
     long bytes = 0;
     for (Row row : rows) {
       byte[] value = row.row().value();
       bytes += ROW_OVERHEAD + row.key().bytes().length + (value == null ? 0 : value.length);
+      bytes += row.row().collection() == null ? 0 : row.row().collection().bytes();
     }
     return bytes;
   }

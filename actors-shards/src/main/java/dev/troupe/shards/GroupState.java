@@ -1,5 +1,6 @@
 package dev.troupe.shards;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.raft.kv.KvRow;
 import dev.troupe.raft.kv.KvScratch;
@@ -21,17 +22,20 @@ import java.util.function.Function;
 final class GroupState {
 
   /** What a snapshot has beside the rows. */
+  @Growing
   record Saved(
       Map<String, String> founders,
       long version,
       List<Holding> holdings,
       List<Lock> locks,
       Map<TransactionId, Committed> committed,
-      Map<Long, Long> aborted)
+      Map<Long, Long> aborted,
+      Map<TransactionId, TrialRules.Held> tried)
       implements KryoMessage {
 
     static Saved first(String group, Map<String, String> founders, long version) {
-      return new Saved(founders, version, ShardTable.first(group), List.of(), Map.of(), Map.of());
+      return new Saved(
+          founders, version, ShardTable.first(group), List.of(), Map.of(), Map.of(), Map.of());
     }
   }
 
@@ -50,6 +54,9 @@ final class GroupState {
   /** By router, the last transaction that an inquiry has aborted; its Decide may still come. */
   final Map<Long, Long> aborted;
 
+  /** The transactions whose commands have had their trial here. */
+  final Map<TransactionId, TrialRules.Held> tried;
+
   private KvScratch scratch;
 
   GroupState(String group, KvStateMachine keys, KvStateMachine sessions, Saved saved) {
@@ -59,6 +66,7 @@ final class GroupState {
     this.shards = new ShardTable(saved.holdings(), rows, locks);
     this.committed = new LinkedHashMap<>(saved.committed());
     this.aborted = new TreeMap<>(saved.aborted());
+    this.tried = new LinkedHashMap<>(saved.tried());
     saved.locks().forEach(locks::add);
     rows.reach(saved.version());
     rows.keys.becomePartial();
@@ -72,7 +80,8 @@ final class GroupState {
         shards.holdings(),
         locks.all(),
         new LinkedHashMap<>(committed),
-        new TreeMap<>(aborted));
+        new TreeMap<>(aborted),
+        new LinkedHashMap<>(tried));
   }
 
   Workspace workspace(Function<RowKey, KvRow> stored, long timeMillis) {

@@ -3,6 +3,7 @@ package dev.troupe.shards;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.command.Invocation;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.Set;
@@ -31,8 +32,15 @@ final class GrowthRules {
   static boolean isRefused(Call call) {
     return call.kind() == Call.Kind.WRITE
         && call.session() == Call.NO_SESSION
-        && call.payload().length > 0
-        && GROWING.contains(KvCommand.op(call.payload()));
+        && call.payload().length > 1
+        && grows(call.payload());
+  }
+
+  private static boolean grows(byte[] command) {
+    KvOp op = KvCommand.op(command);
+    return op == KvOp.COLLECTION_WRITE
+        ? (command[1] & Invocation.GROWS) != 0
+        : GROWING.contains(op);
   }
 
   static byte[] reply(String why) {

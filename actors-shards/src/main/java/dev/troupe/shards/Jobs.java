@@ -54,6 +54,7 @@ final class Jobs {
     running.remove(job);
     Job half = begin(job.queue, job.operations.size() / 2);
     half.alone = true;
+    half.footprint.collections |= job.footprint.collections;
     return half;
   }
 

@@ -3,12 +3,15 @@ package dev.troupe.shards;
 import dev.troupe.shards.Placement.Transfer;
 import dev.troupe.shards.ShardMessage.Activate;
 import dev.troupe.shards.ShardMessage.Delete;
+import dev.troupe.shards.ShardMessage.Elements;
 import dev.troupe.shards.ShardMessage.Expect;
 import dev.troupe.shards.ShardMessage.Freeze;
 import dev.troupe.shards.ShardMessage.Install;
+import dev.troupe.shards.ShardMessage.InstallElements;
 import dev.troupe.shards.ShardMessage.Locked;
 import dev.troupe.shards.ShardMessage.Page;
 import dev.troupe.shards.ShardMessage.Passed;
+import dev.troupe.shards.ShardMessage.ReadElements;
 import dev.troupe.shards.ShardMessage.ReadPage;
 import dev.troupe.shards.ShardMessage.Rejected;
 import dev.troupe.shards.ShardMessage.Transferred;
@@ -31,7 +34,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * service. It keeps nothing: after any failure it, or the next leader's, begins that transfer anew.
  *
  * <pre>
- * idle -&gt; announcing -&gt; freezing -&gt; (reading -&gt; installing)* -&gt; activating -&gt; deleting -&gt; recording
+ * idle -&gt; announcing -&gt; freezing -&gt; (reading -&gt; installing -&gt; completing)* -&gt; activating -&gt; deleting -&gt; recording
  * </pre>
  */
 final class Mover {
@@ -109,12 +112,27 @@ final class Mover {
     return ask(
         transfer.to(),
         new Install(transfer, page),
+        unlessPassed(done -> completing(sessions, page, 0, 0)));
+  }
+
+  /** Copies the page's unfinished collections, from one of them and one of its elements on. */
+  private Behavior<Command> completing(boolean sessions, Page page, int key, int from) {
+    if (key == page.unfinished().size()) {
+      return page.next() != 0
+          ? reading(sessions, page.next())
+          : sessions ? activating() : reading(true, 0);
+    }
+    return ask(
+        transfer.from(),
+        new ReadElements(transfer, page.unfinished().get(key), from),
         unlessPassed(
-            done -> {
-              if (page.next() != 0) {
-                return reading(sessions, page.next());
-              }
-              return sessions ? activating() : reading(true, 0);
+            answer -> {
+              Elements elements = (Elements) answer;
+              int nextKey = elements.next() == 0 ? key + 1 : key;
+              return ask(
+                  transfer.to(),
+                  new InstallElements(transfer, elements),
+                  unlessPassed(done -> completing(sessions, page, nextKey, elements.next())));
             }));
   }
 

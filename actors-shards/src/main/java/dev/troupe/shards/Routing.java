@@ -6,6 +6,7 @@ import dev.troupe.raft.kv.Resp;
 import dev.troupe.shards.ShardMessage.Aborted;
 import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Executed;
+import dev.troupe.shards.ShardMessage.HoldsCollections;
 import dev.troupe.shards.ShardMessage.KeysMissing;
 import dev.troupe.shards.ShardMessage.Locked;
 import dev.troupe.shards.ShardMessage.Probe;
@@ -96,7 +97,9 @@ final class Routing {
     String group = onlyGroup(job.footprint.shards);
     if (group != null) {
       local.add(group, job);
-    } else if (job.footprint.writes || !job.footprint.digests.isEmpty()) {
+    } else if (job.footprint.writes
+        || job.footprint.collections
+        || !job.footprint.digests.isEmpty()) {
       toTransaction(job);
     } else {
       snapshots.read(job, then);
@@ -128,8 +131,8 @@ final class Routing {
       then.accept(Job.reply(OF_WHOLE_STORE));
     } else if (op == KvOp.BACKUP) {
       backups.page(job, then);
-    } else if (op == KvOp.SCRIPT_FLUSH) {
-      new ScriptSharing(calls, job, then).flush();
+    } else if (op == KvOp.SCRIPT_FLUSH || op == KvOp.SET_KEY_EVENTS) {
+      new ScriptSharing(calls, job, then).runEverywhere();
     } else {
       new Surveying(calls, job, this::later, then).ask();
     }
@@ -189,6 +192,7 @@ final class Routing {
         onWrongGroup(wrong);
       }
       job.contended |= answer instanceof Locked;
+      job.footprint.collections |= answer instanceof HoldsCollections;
       job.aborts += answer instanceof Aborted ? 1 : 0;
       route(job);
     }

@@ -28,7 +28,8 @@ record ScriptSharing(GroupCalls calls, Job job, Consumer<ShardMessage> then) {
     calls.withGroups(job.deadline(), groups -> seekNext(groups, digests.iterator()), then);
   }
 
-  void flush() {
+  /** For a job that changes what each group has its own copy of. */
+  void runEverywhere() {
     calls.withGroups(
         job.deadline(),
         groups -> toAll(groups, job.work(), () -> then.accept(Job.reply(Resp.OK))),

@@ -2,6 +2,7 @@ package dev.troupe.shards;
 
 import dev.troupe.shards.Operation.Result;
 import dev.troupe.shards.ShardMessage.Executed;
+import dev.troupe.shards.ShardMessage.HoldsCollections;
 import dev.troupe.shards.ShardMessage.Locked;
 import dev.troupe.shards.ShardMessage.Row;
 import dev.troupe.shards.ShardMessage.Rows;
@@ -39,6 +40,7 @@ final class ServeRules {
     Workspace workspace = state.workspace(rows::read, now);
     Executed executed = executed(work, one -> workspace.run(one, rows.nextVersion()));
     Stream<RowKey> keys = Stream.concat(footprint.keys.keySet().stream(), workspace.changedKeys());
+    rows.keys.publish(workspace.messages());
     rows.write(workspace.changesOf(keys.distinct()).rows());
     return executed;
   }
@@ -77,6 +79,10 @@ final class ServeRules {
 
   static ShardMessage rows(GroupState state, Scope scope, int room, long now) {
     List<Row> rows = state.rows.read(scope);
+    if (rows.subList(0, scope.values().size()).stream()
+        .anyMatch(row -> row.row().collection() != null)) {
+      return new HoldsCollections();
+    }
     return GroupRows.bytesOf(rows) > room ? new TooLarge() : new Rows(rows, now);
   }
 

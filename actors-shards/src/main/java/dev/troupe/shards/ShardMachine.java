@@ -1,6 +1,7 @@
 package dev.troupe.shards;
 
 import dev.troupe.raft.StateMachine;
+import dev.troupe.raft.kv.FeedPage;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvStateMachine;
@@ -9,6 +10,7 @@ import dev.troupe.shards.GroupState.Saved;
 import dev.troupe.shards.ShardMessage.Abort;
 import dev.troupe.shards.ShardMessage.Commit;
 import dev.troupe.shards.ShardMessage.Decide;
+import dev.troupe.shards.ShardMessage.DecideTried;
 import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Forget;
 import dev.troupe.shards.ShardMessage.Found;
@@ -20,12 +22,13 @@ import dev.troupe.shards.ShardMessage.Locked;
 import dev.troupe.shards.ShardMessage.OfTransfer;
 import dev.troupe.shards.ShardMessage.Prepare;
 import dev.troupe.shards.ShardMessage.Probe;
+import dev.troupe.shards.ShardMessage.Query;
 import dev.troupe.shards.ShardMessage.Read;
-import dev.troupe.shards.ShardMessage.ReadPage;
 import dev.troupe.shards.ShardMessage.ReadRows;
 import dev.troupe.shards.ShardMessage.Rejected;
 import dev.troupe.shards.ShardMessage.Script;
 import dev.troupe.shards.ShardMessage.Survey;
+import dev.troupe.shards.ShardMessage.Trial;
 import dev.troupe.shards.ShardMessage.Write;
 import java.io.IOException;
 import java.io.InputStream;
@@ -101,12 +104,15 @@ final class ShardMachine implements StateMachine {
     } else if (request instanceof Prepare prepare) {
       return CommitRules.prepare(state, prepare, now);
     } else if (request instanceof Decide decide) {
-      return CommitRules.decide(state, decide, now);
+      return CommitRules.decide(state, decide, List.of(), now);
+    } else if (request instanceof Trial trial) {
+      return TrialRules.vote(state, trial, now);
+    } else if (request instanceof DecideTried tried) {
+      return CommitRules.decide(state, tried.decide(), tried.effects(), now);
     } else if (request instanceof Commit commit) {
       return CommitRules.commit(state, commit.id(), commit.changes());
     } else if (request instanceof Abort abort) {
-      state.locks.release(abort.id());
-      return new Done();
+      return CommitRules.abort(state, abort.id());
     } else if (request instanceof Forget forget) {
       state.committed.remove(forget.id());
       return new Done();
@@ -126,7 +132,7 @@ final class ShardMachine implements StateMachine {
   @Override
   public byte[] query(byte[] query, long timeMillis) {
     if (!Wire.isMessage(query)) {
-      return state == null ? keys.query(query, timeMillis) : NOW_SHARDED;
+      return state == null || FeedPage.isQuery(query) ? keys.query(query, timeMillis) : NOW_SHARDED;
     }
     return Wire.bytes(state == null ? plain() : answer(Wire.message(query), timeMillis));
   }
@@ -147,12 +153,17 @@ final class ShardMachine implements StateMachine {
     } else if (query instanceof ListUnfinished list) {
       return CommitRules.unfinished(state, list.overdueOnly() ? now : Long.MAX_VALUE);
     }
-    return query instanceof ReadPage read ? state.shards.step(read) : new Rejected("no such query");
+    return query instanceof Query && query instanceof OfTransfer read
+        ? state.shards.step(read)
+        : new Rejected("no such query");
   }
 
   /** So a transaction has its vote as soon as it has its locks, and need not ask all the time. */
   @Override
   public boolean holdsBack(byte[] query, byte[] answer, long timeMillis) {
+    if (!Wire.isMessage(query)) {
+      return keys.holdsBack(query, answer, timeMillis);
+    }
     return Arrays.equals(answer, LOCKED)
         && Wire.message(query) instanceof GetVote get
         && !state.locks.isOverdue(get.id(), timeMillis);

@@ -1,5 +1,6 @@
 package dev.troupe.shards;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.KvRow;
@@ -83,10 +84,22 @@ sealed interface ShardMessage extends KryoMessage {
 
   record ReadPage(Transfer transfer, boolean sessions, long cursor) implements OfTransfer, Query {}
 
-  /** {@code version} is above all that the shard's keys have had. */
-  record Page(List<Row> rows, long next, long version) implements ShardMessage {}
+  /**
+   * {@code version} is above all that the shard's keys have had. The elements of the {@code
+   * unfinished} collections follow.
+   */
+  @Growing
+  record Page(List<Row> rows, long next, long version, List<RowKey> unfinished, int keyEvents)
+      implements ShardMessage {}
 
   record Install(Transfer transfer, Page page) implements OfTransfer {}
+
+  record ReadElements(Transfer transfer, RowKey key, int from) implements OfTransfer, Query {}
+
+  /** The fragment is null if the key has expired, and {@code next} is 0 at the end. */
+  record Elements(RowKey key, byte[] fragment, int next) implements ShardMessage {}
+
+  record InstallElements(Transfer transfer, Elements elements) implements OfTransfer {}
 
   record Activate(Transfer transfer) implements OfTransfer {}
 
@@ -174,8 +187,26 @@ sealed interface ShardMessage extends KryoMessage {
 
   record Aborted() implements ShardMessage {}
 
-  /** With {@code flush}, the shards that the transaction has locked are emptied. */
-  record Changes(List<Row> rows, boolean flush) implements KryoMessage {}
+  /**
+   * With {@code flush}, the shards that the transaction has locked are emptied, except the
+   * databases whose bits are in {@code spared}. The commands have had a {@link Trial}.
+   */
+  @Growing
+  record Changes(List<Row> rows, boolean flush, int spared, List<byte[]> commands)
+      implements KryoMessage {
+    Changes with(List<byte[]> tried) {
+      return new Changes(rows, flush, spared, tried);
+    }
+
+    boolean isEmpty() {
+      return rows.isEmpty() && !flush && commands.isEmpty();
+    }
+
+    long bytes() {
+      return GroupRows.bytesOf(rows)
+          + commands.stream().mapToLong(command -> Long.BYTES + command.length).sum();
+    }
+  }
 
   record Commit(TransactionId id, Changes changes) implements ShardMessage {}
 
@@ -193,4 +224,19 @@ sealed interface ShardMessage extends KryoMessage {
   record ListUnfinished(boolean overdueOnly) implements Query {}
 
   record Unfinished(List<InDoubt> all) implements ShardMessage {}
+
+  // ---- transactions on collections; all members know these once a collection exists
+
+  /** The rows that were asked for have collections, so the request needs a {@link Trial}. */
+  record HoldsCollections() implements ShardMessage {}
+
+  /** A {@link Prepare} whose vote also has the replies of commands that have no effect yet. */
+  record Trial(Prepare prepare, List<byte[]> commands) implements ShardMessage {}
+
+  record Tried(Rows vote, List<byte[]> replies) implements ShardMessage {}
+
+  /** A command that a group runs at the commit, if the operation of this index is executed. */
+  record Effect(int operation, String group, byte[] command) implements KryoMessage {}
+
+  record DecideTried(Decide decide, List<Effect> effects) implements ShardMessage {}
 }

@@ -55,6 +55,7 @@ public record ShardSettings(
   }
 
   int roomForRows() {
-    return raft.maxCommandBytes() - ENVELOPE;
+    // A row with a long key and a long value may take a byte more than is counted for it.
+    return raft.maxCommandBytes() - ENVELOPE - raft.maxCommandBytes() / 256;
   }
 }

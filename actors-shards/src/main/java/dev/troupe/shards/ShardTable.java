@@ -9,9 +9,11 @@ import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Expect;
 import dev.troupe.shards.ShardMessage.Freeze;
 import dev.troupe.shards.ShardMessage.Install;
+import dev.troupe.shards.ShardMessage.InstallElements;
 import dev.troupe.shards.ShardMessage.Locked;
 import dev.troupe.shards.ShardMessage.OfTransfer;
 import dev.troupe.shards.ShardMessage.Passed;
+import dev.troupe.shards.ShardMessage.ReadElements;
 import dev.troupe.shards.ShardMessage.ReadPage;
 import dev.troupe.shards.ShardMessage.WrongGroup;
 import java.util.ArrayList;
@@ -86,11 +88,14 @@ final class ShardTable {
     } else if (step instanceof Freeze) {
       return freeze(transfer);
     } else if (step instanceof ReadPage read && isIn(Phase.FROZEN, transfer)) {
-      return rows.page(transfer.shard(), read.sessions(), read.cursor());
+      return TransferRows.page(rows, transfer.shard(), read.sessions(), read.cursor());
     } else if (step instanceof Install install && isIn(Phase.RECEIVING, transfer)) {
-      rows.reach(install.page().version());
-      rows.write(install.page().rows());
+      TransferRows.install(rows, install.page());
       return new Done();
+    } else if (step instanceof ReadElements read && isIn(Phase.FROZEN, transfer)) {
+      return TransferRows.elements(rows, read.key(), read.from());
+    } else if (step instanceof InstallElements install && isIn(Phase.RECEIVING, transfer)) {
+      return TransferRows.install(rows, install.elements());
     } else if (step instanceof Activate && isIn(Phase.RECEIVING, transfer)) {
       rows.touchAbsentKeys();
       return enter(Phase.SERVING, transfer);

@@ -5,6 +5,8 @@ import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.CallOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftNotice;
+import dev.troupe.raft.kv.FeedPage;
+import dev.troupe.raft.kv.Resp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -98,6 +100,12 @@ public final class ShardedStore implements GroupClient {
 
   @Override
   public void submit(List<? extends Call> calls) {
+    if (calls.size() == 1
+        && calls.get(0).kind() == Call.Kind.READ
+        && FeedPage.isQuery(calls.get(0).payload())) {
+      askFeed(calls.get(0));
+      return;
+    }
     Optional<String> noRoom = groups.setup.usage().lackOfRoom();
     if (noRoom.isEmpty()) {
       route(calls);
@@ -106,7 +114,7 @@ public final class ShardedStore implements GroupClient {
     List<Call> taken = new ArrayList<>();
     for (Call call : calls) {
       if (GrowthRules.isRefused(call)) {
-        clientsThread.execute(() -> refuse(call, noRoom.get()));
+        clientsThread.execute(() -> answer(call, GrowthRules.reply(noRoom.get())));
       } else {
         taken.add(call);
       }
@@ -116,8 +124,25 @@ public final class ShardedStore implements GroupClient {
     }
   }
 
-  private static void refuse(Call call, String why) {
-    CallOutcomes.reply(call, GrowthRules.reply(why));
+  /** Such a query waits for events, so it goes past the router, straight to its group. */
+  private void askFeed(Call call) {
+    FeedPage.groupOf(call.payload())
+        .map(groups::client)
+        .ifPresentOrElse(
+            group -> group.submit(call),
+            () -> {
+              byte[] names =
+                  Resp.array(
+                      groups().stream()
+                          .filter(name -> !name.equals(Shards.CONTROLLER))
+                          .map(Resp::bulk)
+                          .toList());
+              clientsThread.execute(() -> answer(call, names));
+            });
+  }
+
+  private static void answer(Call call, byte[] reply) {
+    CallOutcomes.reply(call, reply);
     Optional.ofNullable(CallOutcomes.afterwards(call)).ifPresent(Runnable::run);
   }
 

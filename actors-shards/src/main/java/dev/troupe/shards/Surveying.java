@@ -1,5 +1,6 @@
 package dev.troupe.shards;
 
+import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.kv.Resp;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * One query about all keys of some shards, such as DBSIZE or SCAN. Each shard counts once, with all
@@ -102,6 +104,7 @@ final class Surveying {
       case DBSIZE, COUNT_IN_SLOT ->
           Resp.integer(replies.stream().mapToLong(reply -> new ReplyWalk(reply).step()).sum());
       case KEYS -> allKeys(replies);
+      case DATABASES -> sums(replies);
       case KEYS_IN_SLOT -> joined(replies);
       case SCAN -> replies.isEmpty() ? LAST_PAGE : page(replies.get(0), shards);
       default ->
@@ -115,6 +118,17 @@ final class Surveying {
       return TOO_LARGE;
     }
     return joined(replies);
+  }
+
+  private static byte[] sums(List<byte[]> replies) {
+    List<List<byte[]>> counts = replies.stream().map(ReplyWalk::elements).toList();
+    return Resp.array(
+        IntStream.range(0, 2 * Databases.COUNT)
+            .mapToObj(
+                i ->
+                    Resp.integer(
+                        counts.stream().mapToLong(its -> new ReplyWalk(its.get(i)).step()).sum()))
+            .toList());
   }
 
   private static byte[] joined(List<byte[]> replies) {

@@ -12,9 +12,10 @@ import dev.troupe.shards.ShardMessage.Prepare;
 import dev.troupe.shards.ShardMessage.Rejected;
 import dev.troupe.shards.ShardMessage.Rows;
 import dev.troupe.shards.ShardMessage.Scope;
+import dev.troupe.shards.ShardMessage.Trial;
+import dev.troupe.shards.ShardMessage.Tried;
 import dev.troupe.shards.ShardMessage.Unanswered;
 import dev.troupe.shards.ShardMessage.Work;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,11 @@ final class TwoPhaseCommit {
   private final String coordinator;
   private final boolean isBackup;
   private final Map<String, Rows> votes = new TreeMap<>();
+
+  /** Null unless collections are involved. */
+  private final Delegation delegation;
+
+  private final Map<String, List<byte[]>> tried = new TreeMap<>();
   private final Set<String> asked = new TreeSet<>();
   private long deadline;
   private int refusals;
@@ -73,10 +79,21 @@ final class TwoPhaseCommit {
     keys.replaceAll((key, readsValue) -> readsValue || key.isIn(slots));
     scopes = calls.groups().scopes(keys, batch.get(0).wholeShards);
     coordinator = scopes.lastKey();
+    delegation =
+        batch.stream().anyMatch(job -> job.footprint.collections)
+            ? new Delegation(operations(), scopes, slots)
+            : null;
+    if (delegation != null) {
+      scopes.replaceAll((group, scope) -> delegation.narrow(scope));
+    }
     isBackup = batch.get(0).op() == KvOp.BACKUP;
     patienceMillis =
         calls.groups().setup.settings().resolveAfter().toMillis()
             << Math.min(aborts, MOST_DOUBLINGS);
+  }
+
+  private List<Operation> operations() {
+    return batch.stream().flatMap(job -> job.operations.stream()).toList();
   }
 
   Set<RowKey> keys() {
@@ -123,15 +140,18 @@ final class TwoPhaseCommit {
   }
 
   /** Jobs that may not need this group wait for it only until the other groups would abort. */
-  private void askToPrepare(String group, Consumer<ShardMessage> then) {
+  private void askToPrepare(String group, Consumer<ShardMessage> onVote) {
+    ShardMessage request =
+        delegation == null ? prepare(group) : new Trial(prepare(group), delegation.trials(group));
+    Consumer<ShardMessage> then = answer -> onVote.accept(voteIn(group, answer));
     long overdue = calls.now() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
     if (!queue.mixed || batch.size() == 1 || overdue - deadline >= 0) {
-      ask(group, prepare(group), then);
+      ask(group, request, then);
       return;
     }
     all.silent.ask(
         group,
-        prepare(group),
+        request,
         overdue,
         answer -> {
           boolean late = answer instanceof Unanswered && calls.now() - overdue >= 0;
@@ -139,20 +159,34 @@ final class TwoPhaseCommit {
         });
   }
 
+  private ShardMessage voteIn(String group, ShardMessage answer) {
+    if (answer instanceof Tried trial) {
+      tried.put(group, trial.replies());
+      return trial.vote();
+    }
+    return answer;
+  }
+
   /** One group after the other, in the order of their names. */
   private void prepareNext() {
-    batch.removeIf(job -> job.ended);
+    boolean shrunk = batch.removeIf(job -> job.ended);
     String group =
         scopes.keySet().stream().filter(name -> !votes.containsKey(name)).findFirst().orElse(null);
     if (batch.isEmpty()) {
       abort(new Locked());
-    } else if (group == null) {
+    } else if (shrunk && delegation != null) {
+      abort(new Done()); // the trials count on the jobs that are gone
+    } else if (group == null && isBackup) {
       backUp();
-    } else if (group.equals(coordinator) && !isBackup) {
+    } else if (group == null || (group.equals(coordinator) && !coordinatorVotes())) {
       decide();
     } else {
       askToPrepare(group, answer -> onVote(group, answer));
     }
+  }
+
+  private boolean coordinatorVotes() {
+    return isBackup || (delegation != null && !delegation.trials(coordinator).isEmpty());
   }
 
   private Prepare prepare(String group) {
@@ -186,20 +220,21 @@ final class TwoPhaseCommit {
    * jobs' time ends before the request's, and they fail as BUSY.
    */
   private void askAgain(String group) {
-    GetVote get = new GetVote(id, isBackup || !group.equals(coordinator));
+    GetVote get = new GetVote(id, delegation == null && (isBackup || !group.equals(coordinator)));
     long margin = calls.groups().setup.settings().slowAfter().toNanos();
     calls.ask(group, get, deadline + margin, answer -> onVote(group, answer));
   }
 
   private void decide() {
-    List<Operation> operations = new ArrayList<>();
-    for (Job job : batch) {
-      operations.addAll(job.operations);
-      job.proposed = job.footprint.writes;
-    }
+    batch.forEach(job -> job.proposed = job.footprint.writes);
+    votes.remove(coordinator);
     all.acknowledged.send(coordinator);
-    Work work = new Work(operations, batch.get(0).scriptsSought);
-    ask(coordinator, new Decide(prepare(coordinator), votes, work), this::onDecision);
+    Decide plain =
+        new Decide(prepare(coordinator), votes, new Work(operations(), batch.get(0).scriptsSought));
+    ask(
+        coordinator,
+        delegation == null ? plain : delegation.decision(plain, tried),
+        this::onDecision);
   }
 
   private void onDecision(ShardMessage answer) {

@@ -13,7 +13,8 @@ import java.util.Arrays;
 final class Wire {
   private static final byte MARK = 0x7f;
   private static final byte MARK_OF_SLOW = 0x7e;
-  private static final KryoCodec CODEC = KryoCodec.of(new ShardKryo(), new HostingKryo());
+  private static final KryoCodec CODEC =
+      KryoCodec.of(new ShardKryo(), new HostingKryo(), new CollectionKryo());
 
   private Wire() {}
 

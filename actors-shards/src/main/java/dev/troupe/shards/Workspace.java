@@ -1,5 +1,7 @@
 package dev.troupe.shards;
 
+import dev.troupe.raft.kv.Databases;
+import dev.troupe.raft.kv.FeedEvent;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvRow;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** A transaction's private copy of its rows. Operations run on it one after the other. */
@@ -33,6 +36,9 @@ final class Workspace {
   private final long timeMillis;
   private final Map<RowKey, KvRow> changed = new LinkedHashMap<>();
   private boolean flushed;
+  private int spared;
+  private boolean executed;
+  private final List<FeedEvent> messages = new ArrayList<>();
 
   Workspace(KvScratch scratch, Function<RowKey, KvRow> stored, long timeMillis) {
     this.scratch = scratch;
@@ -42,18 +48,28 @@ final class Workspace {
 
   /** Runs the first operations, until their replies are large. */
   static List<Result> run(List<Operation> operations, Function<Operation, Result> runner) {
+    return run(operations, runner, index -> true);
+  }
+
+  /** {@code goesOn} is asked after each operation, with its index. */
+  static List<Result> run(
+      List<Operation> operations, Function<Operation, Result> runner, IntPredicate goesOn) {
     List<Result> results = new ArrayList<>(operations.size());
     long bytes = 0;
     for (int i = 0; i < operations.size() && bytes < REPLY_BYTES; i++) {
       Result result = runner.apply(operations.get(i));
       results.add(result.reply().length > LARGEST_REPLY ? Result.of(TOO_LARGE) : result);
       bytes += results.get(i).reply().length;
+      if (!goesOn.test(i)) {
+        break;
+      }
     }
     return results;
   }
 
   /** The seed is above 0, and decides the chance of a script. */
   Result run(Operation operation, long seed) {
+    executed = false;
     InSession ask = operation.session();
     if (ask == null) {
       return Result.of(execute(operation.command(), seed));
@@ -76,17 +92,34 @@ final class Workspace {
     KvOp op = command.length == 0 ? null : KvCommand.op(command);
     if (op == KvOp.FLUSH) {
       flushed = true;
+      spared = Databases.flushedBy(command) < 0 ? 0 : ~(1 << Databases.flushedBy(command));
       return Resp.OK;
     }
     // Changes have no version yet. They are those of other clients, so a WATCH may come before
     // them.
     Function<RowKey, KvRow> rows = op == KvOp.WATCH ? stored : this::current;
-    return scratch.run(
-        command,
-        seed,
-        timeMillis,
-        key -> rows.apply(RowKey.of(key)),
-        op == KvOp.WATCH ? (key, expired) -> {} : (key, row) -> changed.put(RowKey.of(key), row));
+    byte[] reply =
+        scratch.run(
+            command,
+            seed,
+            timeMillis,
+            key -> rows.apply(RowKey.of(key)),
+            op == KvOp.WATCH
+                ? (key, expired) -> {}
+                : (key, row) -> changed.put(RowKey.of(key), row));
+    messages.addAll(scratch.messages());
+    executed = op != KvOp.EXEC || !Resp.isNull(reply);
+    return reply;
+  }
+
+  /** False if the last operation was a session's repeat, or a watched key had changed. */
+  boolean hasExecutedLast() {
+    return executed;
+  }
+
+  /** What the operations have published. */
+  List<FeedEvent> messages() {
+    return messages;
   }
 
   private KvRow current(RowKey key) {
@@ -102,6 +135,8 @@ final class Workspace {
   Changes changesOf(Stream<RowKey> keys) {
     return new Changes(
         keys.filter(changed::containsKey).map(key -> new Row(key, changed.get(key))).toList(),
-        flushed);
+        flushed,
+        spared,
+        List.of());
   }
 }

@@ -5,6 +5,7 @@ import dev.troupe.shards.ShardMessage.Abort;
 import dev.troupe.shards.ShardMessage.Activate;
 import dev.troupe.shards.ShardMessage.Commit;
 import dev.troupe.shards.ShardMessage.Decide;
+import dev.troupe.shards.ShardMessage.DecideTried;
 import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Executed;
 import dev.troupe.shards.ShardMessage.Forget;
@@ -12,6 +13,7 @@ import dev.troupe.shards.ShardMessage.Freeze;
 import dev.troupe.shards.ShardMessage.Hosted;
 import dev.troupe.shards.ShardMessage.Inquire;
 import dev.troupe.shards.ShardMessage.KeysMissing;
+import dev.troupe.shards.ShardMessage.Tried;
 import dev.troupe.shards.ShardMessage.Write;
 import dev.troupe.tx.sim.World;
 import java.lang.reflect.InvocationHandler;
@@ -71,7 +73,7 @@ final class GroupWatch {
       if (answer instanceof Hosted hosted) {
         hosting.recorded(hosted.hosting());
       }
-      judgeCommits(group, request, answer);
+      judgeCommits(group, request instanceof DecideTried tried ? tried.decide() : request, answer);
     }
   }
 
@@ -111,6 +113,8 @@ final class GroupWatch {
           forget);
     } else if (answer instanceof KeysMissing) {
       world.count("searches for a script's keys");
+    } else if (answer instanceof Tried) {
+      world.count("trials");
     } else if (request instanceof Inquire) {
       world.count("inquiries");
     }

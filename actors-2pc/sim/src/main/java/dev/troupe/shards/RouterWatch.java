@@ -1,8 +1,10 @@
 package dev.troupe.shards;
 
 import dev.troupe.shards.ShardMessage.Decide;
+import dev.troupe.shards.ShardMessage.DecideTried;
 import dev.troupe.shards.ShardMessage.GetVote;
 import dev.troupe.shards.ShardMessage.Prepare;
+import dev.troupe.shards.ShardMessage.Trial;
 import dev.troupe.shards.StoreWorld.Asked;
 import dev.troupe.tx.sim.World;
 import java.util.HashMap;
@@ -27,6 +29,10 @@ final class RouterWatch {
       lock(asked, prepare.id());
     } else if (asked.request() instanceof Decide decide) {
       decide(asked, decide);
+    } else if (asked.request() instanceof Trial trial) {
+      lock(asked, trial.prepare().id());
+    } else if (asked.request() instanceof DecideTried tried) {
+      decide(asked, tried.decide());
     } else if (asked.request() instanceof GetVote get) {
       step(asked, get.id());
       world.require(

@@ -208,6 +208,11 @@ final class StoreWorld extends World {
     return on(node, () -> work.apply(stores.get(node).admin()));
   }
 
+  /** Of the node's present life, for its own tasks. */
+  GroupClient store(String node) {
+    return stores.get(node);
+  }
+
   CompletableFuture<byte[]> call(String node, byte[] command) {
     KvOp op = KvCommand.op(command);
     return submit(

@@ -8,6 +8,7 @@ import dev.troupe.raft.StateMachine;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.kv.value.Aggregate;
 import dev.troupe.testkit.forms.StoredForms;
 import dev.troupe.tx.TxKryo;
 import java.io.ByteArrayInputStream;
@@ -27,13 +28,19 @@ class StoredFormsTest {
   @Test
   void eachFormBeginsAsItDid() throws IOException {
     List<String> now =
-        KryoCodec.of(new NetKryo(), new TxKryo(), new ShardKryo(), new HostingKryo())
+        KryoCodec.of(
+                new NetKryo(),
+                new TxKryo(),
+                new ShardKryo(),
+                new HostingKryo(),
+                new CollectionKryo())
             .rows()
             .stream()
             .filter(
                 row ->
                     (row.id() >= new TxKryo().firstId() && row.id() <= new ShardKryo().lastId())
                         || row.id() >= new HostingKryo().firstId())
+            .filter(row -> !Aggregate.class.isAssignableFrom(row.type()))
             .map(row -> StoredForms.of(row.id(), row.type()))
             .toList();
     assertThat(StoredForms.changed(FORMS, now)).isEmpty();

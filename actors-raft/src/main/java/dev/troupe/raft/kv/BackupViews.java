@@ -5,14 +5,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The states that this member holds fast for backups under way, to be read page by page. They are
  * no part of the replicated state: after a change of leader a backup begins again.
  */
 final class BackupViews {
-
   /** Each keeps alive the values that were replaced since it began. */
   private static final int MOST = 2;
 
@@ -50,7 +51,7 @@ final class BackupViews {
       views.put(id, new View(store, slots, now));
     }
     View view = views.get(id);
-    return view == null ? GONE : view.page(cursor, now);
+    return view == null || cursor >= view.starts.size() ? GONE : view.page((int) cursor, now);
   }
 
   void dropIdle(long now) {
@@ -59,48 +60,59 @@ final class BackupViews {
     }
   }
 
+  /** Where a page begins: a table, its entry or null for the first, and a collection's element. */
+  private record Start(int table, Entry entry, int element) {}
+
   private static final class View {
-    private final SlotTable[] slots;
+    private final SlotTable[] tables;
     private final long keys;
     private final long time;
+
+    /** A cursor is the number of its page, since a page may begin inside a collection. */
+    private final List<Start> starts = new ArrayList<>(List.of(new Start(0, null, 0)));
+
     private long used;
 
     View(Store store, IntPredicate wanted, long now) {
-      slots = store.freeze(wanted);
-      keys = store.size(wanted);
+      tables = store.freeze(wanted);
+      keys = Stream.of(tables).filter(Objects::nonNull).mapToLong(SlotTable::size).sum();
       time = now;
     }
 
-    byte[] page(long cursor, long now) {
+    byte[] page(int number, long now) {
       used = now;
-      List<Entry> entries = new ArrayList<>();
-      long next = collect(cursor, entries);
+      BackupFile.Records records = new BackupFile.Records();
+      Start next = collect(starts.get(number), records);
+      if (next != null && number + 1 == starts.size()) {
+        starts.add(next);
+      }
       return Resp.array(
           List.of(
               Resp.integer(time),
               Resp.integer(keys),
-              Resp.integer(next),
-              Resp.integer(entries.size()),
-              Resp.bulk(BackupFile.records(entries))));
+              Resp.integer(next == null ? 0 : number + 1),
+              Resp.integer(records.keys()),
+              Resp.bulk(records.toBytes())));
     }
 
-    /** A cursor is a slot and a hash in it, as in {@link Scan}; returns the next one. */
-    private long collect(long cursor, List<Entry> entries) {
-      long bytes = 0;
-      int hash = (int) cursor;
-      for (int slot = (int) (cursor >>> Integer.SIZE); slot < slots.length; slot++, hash = 0) {
-        SlotTable table = slots[slot];
-        Entry e = table == null ? null : table.ceiling(hash);
-        for (Entry last = null; e != null; last = e, e = table.after(e)) {
-          boolean full = entries.size() >= PAGE_KEYS || bytes >= PAGE_BYTES;
-          if (full && (last == null || last.hash != e.hash)) {
-            return (long) slot << Integer.SIZE | Integer.toUnsignedLong(e.hash);
+    /** Returns the start of the next page; null at the end. */
+    private Start collect(Start start, BackupFile.Records records) {
+      int element = start.element();
+      for (int at = start.table(); at < tables.length; at++) {
+        SlotTable table = tables[at];
+        Entry e =
+            at == start.table() && start.entry() != null
+                ? start.entry()
+                : table == null ? null : table.first();
+        while (e != null) {
+          if (records.keys() >= PAGE_KEYS || records.size() >= PAGE_BYTES) {
+            return new Start(at, e, element);
           }
-          entries.add(e);
-          bytes += e.key.length + e.value.length;
+          element = records.add(e, element);
+          e = element == 0 ? table.after(e) : e;
         }
       }
-      return 0;
+      return null;
     }
   }
 }

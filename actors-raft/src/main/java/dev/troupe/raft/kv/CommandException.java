@@ -1,5 +1,7 @@
 package dev.troupe.raft.kv;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** A command is refused with an error; the connection lives on. */
 public final class CommandException extends Exception {
 
@@ -27,6 +29,12 @@ public final class CommandException extends Exception {
 
   public static CommandException notAnInteger() {
     return new CommandException("ERR value is not an integer or out of range");
+  }
+
+  @InternalApi
+  public static CommandException wrongType() {
+    return new CommandException(
+        "WRONGTYPE Operation against a key holding the wrong kind of value");
   }
 
   public static CommandException syntax() {

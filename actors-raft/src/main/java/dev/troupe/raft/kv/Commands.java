@@ -3,6 +3,7 @@ package dev.troupe.raft.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.value.Fragment;
 import java.util.Arrays;
 
 /** What changes the store. */
@@ -20,8 +21,27 @@ final class Commands {
   }
 
   byte[] apply() {
+    try {
+      return execute();
+    } catch (WrongTypeException e) {
+      return KvErrors.WRONG_TYPE;
+    }
+  }
+
+  private byte[] execute() {
     if (ask.op() == KvOp.FLUSH) {
-      store.clear();
+      if (ask.has(KvCommand.ONE_DATABASE)) {
+        store.clearDatabase(ask.database());
+      } else {
+        store.clear();
+      }
+      return Resp.OK;
+    }
+    if (ask.op() == KvOp.COLLECTION_WRITE) {
+      return StoreKeyspace.run(store, ask, time, Long.MAX_VALUE);
+    }
+    if (ask.op() == KvOp.SET_KEY_EVENTS) {
+      store.feed().setKeyEvents((int) ask.number());
       return Resp.OK;
     }
     if (ask.count() < least()) {
@@ -62,7 +82,7 @@ final class Commands {
         return set(old);
       case GETDEL:
         byte[] gone = Queries.value(old);
-        store.remove(key);
+        store.delete(key);
         return gone;
       case GETEX:
         return getex(old);
@@ -81,13 +101,13 @@ final class Commands {
       case RENAME:
         return rename(old);
       case COPY:
-        return Resp.integer(old != null && copy(old) ? 1 : 0);
+        return Resp.integer(old != null && copyOnly(old) ? 1 : 0);
       case INCRBYFLOAT:
         return incrByFloat(old);
       case SETBIT:
         return setBit(old);
       case RESTORE:
-        return old != null && ask.has(KvCommand.NX) ? KvErrors.KEY_EXISTS : set(old);
+        return old != null && ask.has(KvCommand.NX) ? KvErrors.KEY_EXISTS : restore();
       default:
         return KvErrors.MALFORMED;
     }
@@ -98,6 +118,9 @@ final class Commands {
     boolean refused = ask.has(KvCommand.NX) && old != null || ask.has(KvCommand.XX) && old == null;
     if (!refused) {
       putUntil(ask.copy(1), ask.has(KvCommand.KEEP_TTL) ? deadline(old) : newDeadline());
+      if (ask.has(KvCommand.RELATIVE | KvCommand.ABSOLUTE) && newDeadline() > time) {
+        event("expire");
+      }
     }
     if (before != null) {
       return before;
@@ -109,12 +132,31 @@ final class Commands {
   }
 
   /** A deadline that has passed already takes the key away at once. */
-  private void putUntil(byte[] value, long deadline) {
+  private void putUntil(Object value, long deadline) {
     if (deadline <= time) {
-      store.remove(key);
+      store.delete(key);
     } else {
       store.put(key, value, deadline);
     }
+  }
+
+  private byte[] restore() {
+    Object value =
+        ask.has(KvCommand.COLLECTION)
+            ? Fragment.fromBytes(ask.copy(1)).map(Fragment::value).orElse(null)
+            : ask.copy(1);
+    if (value == null) {
+      return KvErrors.MALFORMED;
+    }
+    putUntil(value, newDeadline());
+    if (newDeadline() > time) {
+      event("restore");
+    }
+    return Resp.OK;
+  }
+
+  private void event(String name) {
+    store.feed().keyEvent(KeyEvents.GENERIC, name, key);
   }
 
   private static long deadline(Entry entry) {
@@ -144,7 +186,7 @@ final class Commands {
 
   private void moveDeadline(long deadline) {
     if (deadline <= time) {
-      store.remove(key);
+      store.delete(key);
     } else {
       store.expireAt(key, deadline);
     }
@@ -156,12 +198,12 @@ final class Commands {
   }
 
   private byte[] append(Entry old) {
-    int before = old == null ? 0 : old.value.length;
+    int before = old == null ? 0 : old.value().length;
     if (tooLarge((long) before + ask.length(1))) {
       return KvErrors.VALUE_TOO_LARGE;
     }
     byte[] value =
-        old == null ? new byte[ask.length(1)] : Arrays.copyOf(old.value, before + ask.length(1));
+        old == null ? new byte[ask.length(1)] : Arrays.copyOf(old.value(), before + ask.length(1));
     ask.copyTo(1, value, before);
     store.put(key, value, deadline(old));
     return Resp.integer(value.length);
@@ -169,7 +211,7 @@ final class Commands {
 
   /** The number is the offset; what lies between the end of the value and it becomes zero bytes. */
   private byte[] setRange(Entry old) {
-    int before = old == null ? 0 : old.value.length;
+    int before = old == null ? 0 : old.value().length;
     if (ask.length(1) == 0) {
       return Resp.integer(before);
     }
@@ -177,14 +219,14 @@ final class Commands {
       return KvErrors.VALUE_TOO_LARGE;
     }
     int size = Math.max(before, (int) ask.number() + ask.length(1));
-    byte[] value = old == null ? new byte[size] : Arrays.copyOf(old.value, size);
+    byte[] value = old == null ? new byte[size] : Arrays.copyOf(old.value(), size);
     ask.copyTo(1, value, (int) ask.number());
     store.put(key, value, deadline(old));
     return Resp.integer(size);
   }
 
   private byte[] incrBy(Entry old) {
-    Long before = old == null ? Long.valueOf(0) : Queries.integer(old.value);
+    Long before = old == null ? Long.valueOf(0) : Queries.integer(old.value());
     if (before == null) {
       return KvErrors.NOT_AN_INTEGER;
     }
@@ -223,7 +265,7 @@ final class Commands {
 
   /** The deadline stays, as with every command that changes a value in place. */
   private byte[] compareAndSet(Entry old) {
-    boolean equal = old != null && ask.is(1, old.value);
+    boolean equal = old != null && ask.is(1, old.value());
     if (equal) {
       store.put(key, ask.copy(2), old.deadline);
     }
@@ -232,13 +274,24 @@ final class Commands {
 
   private byte[] rename(Entry old) {
     if (old == null) {
-      return KvErrors.NO_SUCH_KEY;
+      return ask.has(KvCommand.MOVE) ? Resp.integer(0) : KvErrors.NO_SUCH_KEY;
     }
     boolean moved = !ask.is(1, old.key) && copy(old);
     if (moved) {
       store.remove(ask.key(key, 0));
+      event(ask.has(KvCommand.MOVE) ? "move_from" : "rename_from");
+      ask.key(key, 1);
+      event(ask.has(KvCommand.MOVE) ? "move_to" : "rename_to");
     }
     return ask.has(KvCommand.NX) ? Resp.integer(moved ? 1 : 0) : Resp.OK;
+  }
+
+  private boolean copyOnly(Entry from) {
+    boolean copied = copy(from);
+    if (copied) {
+      event("copy_to");
+    }
+    return copied;
   }
 
   /**
@@ -249,13 +302,13 @@ final class Commands {
     if (ask.has(KvCommand.NX) && store.find(key) != null) {
       return false;
     }
-    store.put(key, from.value, from.deadline);
+    store.put(key, from.content, from.deadline);
     return true;
   }
 
   private byte[] incrByFloat(Entry old) {
     try {
-      byte[] sum = Decimals.sum(old == null ? new byte[] {'0'} : old.value, ask.copy(1));
+      byte[] sum = Decimals.sum(old == null ? new byte[] {'0'} : old.value(), ask.copy(1));
       if (tooLarge(sum.length)) {
         return KvErrors.VALUE_TOO_LARGE;
       }
@@ -286,7 +339,7 @@ final class Commands {
   private byte[] del() {
     long removed = 0;
     for (int i = 0; i < ask.count(); i++) {
-      if (store.remove(ask.key(key, i))) {
+      if (store.delete(ask.key(key, i))) {
         removed++;
       }
     }

@@ -6,9 +6,11 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 
 /** INCRBYFLOAT: decimal arithmetic, which is the same on each JVM, in the range that Redis has. */
-final class Decimals {
+@InternalApi
+public final class Decimals {
 
   private static final int MOST_CHARACTERS = 5120;
   private static final int GREATEST_EXPONENT = 4932;
@@ -19,7 +21,16 @@ final class Decimals {
 
   private Decimals() {}
 
-  static byte[] sum(byte[] a, byte[] b) throws CommandException {
+  /** Throws the error if the bytes are no number. */
+  public static void check(byte[] bytes, String error) throws CommandException {
+    try {
+      parse(bytes);
+    } catch (CommandException e) {
+      throw new CommandException(error);
+    }
+  }
+
+  public static byte[] sum(byte[] a, byte[] b) throws CommandException {
     BigDecimal sum = parse(a).add(parse(b), MathContext.DECIMAL128);
     if (sum.scale() > PLACES) {
       sum = sum.setScale(PLACES, RoundingMode.HALF_EVEN);

@@ -2,6 +2,7 @@ package dev.troupe.raft.kv;
 
 import dev.troupe.raft.kv.SlotTable.Entry;
 import java.util.Iterator;
+import java.util.stream.IntStream;
 
 /** Finds out whether a query would show a key whose deadline has come by the reader's clock. */
 final class DueKeys {
@@ -33,8 +34,10 @@ final class DueKeys {
 
   private boolean areMetBy(KvReader query) {
     return switch (query.op()) {
-      case TIME, SCRIPT_EXISTS -> false;
-      case DBSIZE, RANDOMKEY, SCAN, KEYS -> anyMatches(query);
+      case TIME, SCRIPT_EXISTS, FEED, REPLY, KEY_EVENTS -> false;
+      case COLLECTION_QUERY ->
+          IntStream.of(KeyPositions.of(query)).anyMatch(at -> isDue(query, at));
+      case DBSIZE, DATABASES, RANDOMKEY, SCAN, KEYS -> anyMatches(query);
       case COUNT_IN_SLOT, KEYS_IN_SLOT -> store.dueBy(time).hasNext();
       default -> anyIsNamed(query);
     };
@@ -57,9 +60,9 @@ final class DueKeys {
 
   private boolean anyMatches(KvReader query) {
     Glob glob = query.count() == 0 ? null : new Glob(query.copy(0));
-    Iterator<Store.Deadline> due = store.dueBy(time);
+    Iterator<Deadlines.Deadline> due = store.dueBy(time);
     for (int i = 0; glob != null && i < MOST_MATCHED && due.hasNext(); i++) {
-      if (glob.matches(due.next().key())) {
+      if (glob.matches(Databases.name(due.next().key()))) {
         return true;
       }
     }

@@ -1,8 +1,6 @@
 package dev.troupe.raft.kv;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import dev.troupe.raft.kv.value.Murmur;
 import java.util.Arrays;
 
 /**
@@ -12,13 +10,11 @@ import java.util.Arrays;
  */
 final class Key {
 
-  private static final VarHandle INT =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-
   private byte[] bytes;
   private int offset;
   private int length;
   private int slot;
+  private int table;
   private int hash;
 
   Key set(byte[] in, int at, int count) {
@@ -26,6 +22,7 @@ final class Key {
     offset = at;
     length = count;
     slot = Slots.of(in, at, count);
+    table = table(Databases.of(in, at, count), slot);
     hash = hash(in, at, count);
     return this;
   }
@@ -36,6 +33,15 @@ final class Key {
 
   int slot() {
     return slot;
+  }
+
+  /** The index of its table in a store. */
+  int table() {
+    return table;
+  }
+
+  static int table(int database, int slot) {
+    return database * Slots.COUNT + slot;
   }
 
   int hash() {
@@ -56,24 +62,7 @@ final class Key {
     return Arrays.compareUnsigned(bytes, offset, offset + length, other, 0, other.length);
   }
 
-  /** The 32-bit MurmurHash3, with seed 0. */
   static int hash(byte[] bytes, int offset, int length) {
-    int h = 0;
-    int end = offset + (length & ~3);
-    for (int i = offset; i < end; i += 4) {
-      h = Integer.rotateLeft(h ^ scramble((int) INT.get(bytes, i)), 13) * 5 + 0xe6546b64;
-    }
-    int tail = 0;
-    for (int i = offset + length - 1; i >= end; i--) {
-      tail = tail << 8 | bytes[i] & 0xff;
-    }
-    h ^= scramble(tail) ^ length;
-    h = (h ^ h >>> 16) * 0x85ebca6b;
-    h = (h ^ h >>> 13) * 0xc2b2ae35;
-    return h ^ h >>> 16;
-  }
-
-  private static int scramble(int k) {
-    return Integer.rotateLeft(k * 0xcc9e2d51, 15) * 0x1b873593;
+    return Murmur.hash(bytes, offset, length);
   }
 }

@@ -22,7 +22,7 @@ final class KeyFetch {
   private Entry[] entries = new Entry[0];
 
   /** Written so that the compiler must read what only is to be read. */
-  private int touched;
+  private long touched;
 
   /** Changes nothing, whatever the commands are: what they have no key for is passed over. */
   void fetch(Store store, List<byte[]> commands) {
@@ -47,7 +47,7 @@ final class KeyFetch {
       entries[i] = tables[i].find(keys[i]);
     }
     for (int i = 0; i < count; i++) {
-      touched += entries[i] == null ? 0 : entries[i].value.length;
+      touched += entries[i] == null ? 0 : entries[i].bytes();
     }
     forget(commands.size());
   }
@@ -55,8 +55,9 @@ final class KeyFetch {
   private int findTables(Store store, List<byte[]> commands) {
     int count = 0;
     for (byte[] command : commands) {
-      if (reader.read(command) && reader.count() > 0) {
-        SlotTable table = store.slot(reader.key(keys[count], 0).slot());
+      int key = reader.read(command) ? (reader.op().isOfCollections() ? 1 : 0) : -1;
+      if (key >= 0 && key < reader.count()) {
+        SlotTable table = store.table(reader.key(keys[count], key).table());
         if (table != null) {
           tables[count++] = table;
         }

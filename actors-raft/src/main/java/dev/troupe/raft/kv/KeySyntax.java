@@ -2,8 +2,12 @@ package dev.troupe.raft.kv;
 
 import static dev.troupe.raft.kv.KvCommand.encode;
 
+import dev.troupe.raft.kv.dump.DumpFormat;
+import dev.troupe.raft.kv.value.Fragment;
+import dev.troupe.raft.kv.value.ValueType;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Commands on keys and on the store as a whole. */
 final class KeySyntax {
@@ -111,6 +115,7 @@ final class KeySyntax {
     long cursor = cursor(c);
     long count = DEFAULT_COUNT;
     byte[][] pattern = {};
+    int flags = 0;
     for (int i = 2; i < c.count(); i += 2) {
       if (i + 1 == c.count()) {
         throw CommandException.syntax();
@@ -121,7 +126,9 @@ final class KeySyntax {
       } else if (c.is(i, "count")) {
         count = c.integer(i + 1);
       } else if (c.is(i, "type")) {
-        cursor = c.is(i + 1, "string") ? cursor : CURSOR_AT_END; // there is no other type
+        ValueType type = type(c, i + 1);
+        cursor = type == null ? CURSOR_AT_END : cursor;
+        flags = type == null || !c.hasTypes() ? 0 : (type.code() + 1) << KvCommand.TYPE_SHIFT;
       } else {
         throw CommandException.syntax();
       }
@@ -129,7 +136,15 @@ final class KeySyntax {
     if (count < 1) {
       throw CommandException.syntax();
     }
-    return KvCommand.encode(KvOp.SCAN, 0, cursor, Math.min(count, MOST_LOOKED_AT), pattern);
+    return KvCommand.encode(KvOp.SCAN, flags, cursor, Math.min(count, MOST_LOOKED_AT), pattern);
+  }
+
+  /** Null if no key can have it. */
+  private static ValueType type(Words c, int argument) {
+    return Stream.of(ValueType.values())
+        .filter(type -> c.is(argument, type.word()) && (c.hasTypes() || type == ValueType.STRING))
+        .findFirst()
+        .orElse(null);
   }
 
   private static long cursor(Words c) throws CommandException {
@@ -153,7 +168,8 @@ final class KeySyntax {
     if (c.count() > 2 || c.count() == 2 && !c.is(1, "async") && !c.is(1, "sync")) {
       throw CommandException.syntax();
     }
-    return encode(KvOp.FLUSH, 0, 0, 0, c, 1, 1);
+    return encode(
+        KvOp.FLUSH, c.hasTypes() && c.is(0, "flushdb") ? KvCommand.ONE_DATABASE : 0, 0, 0, c, 1, 1);
   }
 
   static byte[] rename(Words c, KvSettings limits) throws CommandException {
@@ -164,15 +180,19 @@ final class KeySyntax {
   static byte[] copy(Words c, KvSettings limits) throws CommandException {
     Limits.key(c, 1, limits);
     Limits.key(c, 2, limits);
+    int database = c.database();
     int flags = KvCommand.NX;
     for (int i = 3; i < c.count(); i++) {
       if (c.is(i, "replace")) {
         flags = 0;
       } else if (c.is(i, "db") && i + 1 < c.count()) {
-        Limits.database(c, ++i);
+        database = Databases.number(c, ++i);
       } else {
         throw CommandException.syntax();
       }
+    }
+    if (database != c.database()) {
+      return across(KvOp.COPY, flags, c, database, 2);
     }
     if (Arrays.equals(c.bytes(1), c.bytes(2))) {
       throw sameObject();
@@ -180,10 +200,23 @@ final class KeySyntax {
     return encode(KvOp.COPY, flags, 0, 0, c, 1, 3);
   }
 
-  /** Fails as it does in a Redis with one database. */
   static byte[] move(Words c, KvSettings limits) throws CommandException {
-    Limits.database(c, 2);
-    throw sameObject();
+    int database = Databases.number(c, 2);
+    if (database == c.database()) {
+      throw sameObject();
+    }
+    Limits.key(c, 1, limits);
+    return across(KvOp.RENAME, KvCommand.NX | KvCommand.MOVE, c, database, 1);
+  }
+
+  private static byte[] across(KvOp op, int flags, Words c, int database, int target) {
+    return encode(
+        op,
+        flags | KvCommand.ACROSS,
+        0,
+        0,
+        Databases.qualify(c.database(), c.bytes(1)),
+        Databases.qualify(database, c.bytes(target)));
   }
 
   private static CommandException sameObject() {
@@ -221,7 +254,16 @@ final class KeySyntax {
     if (millis < 0) {
       throw new CommandException("ERR Invalid TTL value, must be >= 0");
     }
-    byte[] value = DumpFormat.read(c.bytes(3), limits.maxValueBytes());
+    byte[] dump = c.bytes(3);
+    boolean collection = c.hasTypes() && DumpFormat.isCollection(dump);
+    byte[] value =
+        collection
+            ? Fragment.whole(
+                    DumpFormat.readCollection(
+                        dump, limits.maxValueBytes(), limits.maxCommandBytes()))
+                .toBytes()
+            : DumpFormat.read(dump, limits.maxValueBytes());
+    flags |= collection ? KvCommand.COLLECTION : 0;
     return encode(KvOp.RESTORE, millis == 0 ? flags : flags | kind, millis, 0, c.bytes(1), value);
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.command.Invocation;
 import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -23,10 +24,11 @@ public final class KvCommand {
   /**
    * The revision of the commands that this version applies. Revision 2 has more {@linkplain
    * KvOp#revision operations}, and {@link #REVISED}; revision 3 has more operations, and {@link
-   * #SAME_SLOT}; revision 4 has {@link #STRICT}. Propose none of them before all members of the
-   * group have it: their states would differ.
+   * #SAME_SLOT}; revision 4 has {@link #STRICT}; revision 5 has collections, databases and
+   * messages. Propose none of them before all members of the group have it: their states would
+   * differ.
    */
-  public static final int REVISION = 4;
+  public static final int REVISION = 5;
 
   /**
    * Any command: keys whose deadline log time has reached are not there for it, also before their
@@ -51,6 +53,24 @@ public final class KvCommand {
 
   /** EVAL: the script gets the errors of {@link Missing}, and no keys after a refused SELECT. */
   @InternalApi public static final int STRICT = 1 << 4;
+
+  /** EVAL: the script has the commands of revision 5 and wider limits, and is undone at a limit. */
+  @InternalApi public static final int TYPES = 1 << 5;
+
+  /** RENAME: a missing key is no error, as for MOVE. */
+  static final int MOVE = 1 << 1;
+
+  /** RENAME, COPY: each key has its {@linkplain Databases database} already. */
+  static final int ACROSS = 1 << 2;
+
+  /** RESTORE: the value is a collection, as one fragment. */
+  static final int COLLECTION = 1 << 1;
+
+  /** FLUSH: only the database in the lowest four bits. */
+  static final int ONE_DATABASE = 1 << 4;
+
+  /** SCAN: the three bits from this one on are 0, or one more than the code of the wanted type. */
+  static final int TYPE_SHIFT = 4;
 
   /** SETBIT: the new bit. */
   static final int ONE = 1;
@@ -134,6 +154,7 @@ public final class KvCommand {
     return switch (op) {
       case GETDEL, GETEX, EXEC, EVAL -> true;
       case SET -> (flags & GET) != 0;
+      case COLLECTION_QUERY, COLLECTION_WRITE -> (flags & Invocation.BULKY) != 0;
       default -> op.isBulkyQuery();
     };
   }

@@ -15,6 +15,7 @@ final class KvErrors {
   static final byte[] NOT_WATCHED =
       Resp.error("ERR the first WATCH of a store must go through its log");
 
+  static final byte[] WRONG_TYPE = Resp.error(CommandException.wrongType().getMessage());
   static final byte[] NO_SUCH_KEY = Resp.error("ERR no such key");
   static final byte[] KEY_EXISTS = Resp.error("BUSYKEY Target key name already exists.");
   static final byte[] NO_SCRIPT = Resp.error("NOSCRIPT No matching script. Please use EVAL.");

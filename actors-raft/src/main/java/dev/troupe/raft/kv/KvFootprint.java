@@ -1,13 +1,17 @@
 package dev.troupe.raft.kv;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What a {@link KvCommand} touches. Bytes that are no command touch nothing. */
 public final class KvFootprint {
   /** A key, and whether the command may need the bytes of its value. */
   public record Use(byte[] key, boolean readsValue) {}
+
+  private static final byte[] PUBLISH = "publish".getBytes(ISO_8859_1);
 
   private final List<Use> keys = new ArrayList<>(1);
   private final List<byte[]> digests = new ArrayList<>(0);
@@ -17,6 +21,7 @@ public final class KvFootprint {
   private long second;
   private boolean wholeStore;
   private boolean runsScript;
+  private boolean ofCollections;
 
   private KvFootprint() {}
 
@@ -46,32 +51,28 @@ public final class KvFootprint {
   }
 
   private void add(KvReader ask) {
-    switch (ask.op()) {
-      case TIME, SCRIPT_LOAD, EXEC, EXEC_QUERIES -> {}
-      case SCAN,
-          KEYS,
-          DBSIZE,
-          RANDOMKEY,
-          FLUSH,
-          BACKUP,
-          SCRIPT_FLUSH,
-          COUNT_IN_SLOT,
-          KEYS_IN_SLOT ->
-          wholeStore = true;
-      case SCRIPT_EXISTS ->
-          IntStream.range(0, ask.count()).mapToObj(ask::copy).forEach(digests::add);
-      case EVAL -> addScript(ask);
-      case MGET -> addKeys(ask, 0, ask.count(), 1, true);
-      case DEL, EXISTS, WATCH -> addKeys(ask, 0, ask.count(), 1, false);
-      case MSET, MSETNX -> addKeys(ask, 0, ask.count(), 2, false);
-      case LCS -> addKeys(ask, 0, 2, 1, true);
-      case RENAME, COPY -> {
-        addKeys(ask, 0, 1, 1, true);
-        addKeys(ask, 1, 2, 1, false);
+    wholeStore |= KeyPositions.isOfWholeStore(ask.op());
+    ofCollections |= ask.op().isOfCollections();
+    if (ask.op() == KvOp.SCRIPT_EXISTS) {
+      digests.addAll(ask.arguments());
+    } else if (ask.op() == KvOp.EVAL) {
+      addScript(ask);
+    } else if (ask.op() == KvOp.COLLECTION_WRITE && ask.count() == 3 && ask.is(0, PUBLISH)) {
+      keys.add(new Use(ask.copy(1), false)); // so one group orders the messages of a channel
+    } else {
+      for (int at : KeyPositions.of(ask)) {
+        keys.add(new Use(ask.copy(at), readsValue(ask, at)));
       }
-      case SET, RESTORE, TTL, TYPE -> addKeys(ask, 0, 1, 1, ask.isBulky());
-      default -> addKeys(ask, 0, 1, 1, true);
     }
+  }
+
+  private static boolean readsValue(KvReader ask, int argument) {
+    return switch (ask.op()) {
+      case DEL, EXISTS, WATCH, MSET, MSETNX -> false;
+      case RENAME, COPY -> argument == 0;
+      case SET, RESTORE, TTL, TYPE -> ask.isBulky();
+      default -> true;
+    };
   }
 
   private void addScript(KvReader ask) {
@@ -127,5 +128,11 @@ public final class KvFootprint {
 
   public boolean runsScript() {
     return runsScript;
+  }
+
+  /** True if it, or a command of its transaction, is one on collections. */
+  @InternalApi
+  public boolean isOfCollections() {
+    return ofCollections;
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.raft.kv;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** What a {@link KvCommand} does. The codes are in logs and never change their meaning. */
 public enum KvOp {
   GET(1, Kind.BULKY_QUERY),
@@ -76,7 +78,28 @@ public enum KvOp {
    * Some keys of a slot. The number is the slot, the second how many at most; the argument is the
    * largest reply, as four bytes.
    */
-  KEYS_IN_SLOT(23, Kind.BULKY_QUERY, 3);
+  KEYS_IN_SLOT(23, Kind.BULKY_QUERY, 3),
+  /** A query on collections. Its arguments are its words, the number is the largest reply. */
+  @InternalApi
+  COLLECTION_QUERY(24, Kind.QUERY, 5),
+  /** Like {@link #COLLECTION_QUERY}, for a command that may write or publish. */
+  @InternalApi
+  COLLECTION_WRITE(54, Kind.COMMAND, 5),
+  /** The messages and hints of a group from a position on. */
+  @InternalApi
+  FEED(25, Kind.BULKY_QUERY, 5),
+  /** For each database, its keys and how many of them expire. */
+  @InternalApi
+  DATABASES(26, Kind.QUERY, 5),
+  /** Answers with its argument; it stands for a command that another group executes. */
+  @InternalApi
+  REPLY(27, Kind.QUERY, 5),
+  /** The setting {@code notify-keyspace-events}. */
+  @InternalApi
+  KEY_EVENTS(28, Kind.QUERY, 5),
+  /** Changes that setting to the number. */
+  @InternalApi
+  SET_KEY_EVENTS(55, Kind.COMMAND, 5);
 
   private enum Kind {
     QUERY,
@@ -109,6 +132,10 @@ public enum KvOp {
   /** The first {@link KvCommand#REVISION} that has it. */
   public int revision() {
     return revision;
+  }
+
+  boolean isOfCollections() {
+    return this == COLLECTION_QUERY || this == COLLECTION_WRITE;
   }
 
   int code() {

@@ -1,6 +1,9 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.command.Invocation;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** Takes a {@link KvCommand} apart, in place. One reader serves many commands, in turn. */
 final class KvReader {
@@ -60,6 +63,28 @@ final class KvReader {
   /** True if the reply may be as large as a value. */
   boolean isBulky() {
     return KvCommand.isBulky(op, flags);
+  }
+
+  /** The database of a command about all keys. */
+  int database() {
+    return flags & Databases.FLAG_BITS;
+  }
+
+  int flags() {
+    return flags;
+  }
+
+  List<byte[]> arguments() {
+    List<byte[]> all = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      all.add(copy(i));
+    }
+    return all;
+  }
+
+  /** Of a command on collections; null if it is malformed. */
+  Invocation invocation() {
+    return Invocation.decode(!op.isQuery(), flags, number, second, arguments());
   }
 
   long number() {

@@ -1,10 +1,13 @@
 package dev.troupe.raft.kv;
 
 import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.value.Aggregate;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A {@link KvStateMachine} by rows and slots, for a state machine around it that moves keys between
@@ -35,12 +38,10 @@ public record KvRows(KvStateMachine machine) {
     Key key = new Key().set(name);
     Entry entry = store.find(key);
     if (entry != null) {
-      return new KvRow(entry.value, entry.deadline, entry.version);
+      return KvRow.of(entry, entry.version);
     }
     long version =
-        store.isHidden(key)
-            ? EXPIRED + store.slot(key.slot()).find(key).version
-            : store.versions().of(key, null);
+        store.isHidden(key) ? EXPIRED + store.stored(key).version : store.versions().of(key, null);
     return new KvRow(null, Store.NEVER, version);
   }
 
@@ -51,15 +52,24 @@ public record KvRows(KvStateMachine machine) {
       store().remove(key);
       store().versions().remove(key.hash()); // it may have come and gone within the transaction
     } else {
-      store().put(key, row.value(), row.deadline());
+      store().put(key, row.content(), row.deadline());
     }
     machine.changedAt(version);
   }
 
   /** Removes the keys of the slots. For a WATCH, all keys that are not there have changed then. */
   public void clear(int fromSlot, int toSlot, long version) {
+    clear(-1, fromSlot, toSlot, version);
+  }
+
+  /** Clears the slots in one database, or in all if it is negative. */
+  @InternalApi
+  public void clear(int database, int fromSlot, int toSlot, long version) {
     store().versions().at(version);
-    IntStream.range(fromSlot, toSlot).forEach(store()::clear);
+    IntStream.range(0, Databases.COUNT)
+        .filter(each -> database < 0 || each == database)
+        .forEach(
+            each -> IntStream.range(fromSlot, toSlot).forEach(slot -> store().clear(each, slot)));
     store().versions().flush();
     machine.changedAt(version);
   }
@@ -71,24 +81,59 @@ public record KvRows(KvStateMachine machine) {
     int count = 0;
     long bytes = 0;
     int skip = (int) cursor;
-    for (int slot = Math.max(fromSlot, (int) (cursor >>> Integer.SIZE));
-        slot < toSlot;
-        slot++, skip = 0) {
-      SlotTable table = store().slot(slot);
+    for (int at = Math.max(fromSlot, (int) (cursor >>> Integer.SIZE));
+        at < Key.table(Databases.COUNT, 0);
+        at += (at % Slots.COUNT) + 1 < toSlot ? 1 : Slots.COUNT + 1 - (toSlot - fromSlot),
+            skip = 0) {
+      SlotTable table = store().table(at);
       Entry last = null;
       for (Entry e = table == null ? null : table.ceiling(skip); e != null; e = table.after(e)) {
-        bytes += e.key.length + e.value.length;
+        bytes +=
+            e.content instanceof Aggregate collection && isLarge(collection)
+                ? e.key.length + collection.emptied().bytes()
+                : e.bytes();
         boolean full = ++count > PAGE_KEYS || count > 1 && bytes > PAGE_BYTES;
         if (full && (last == null || last.hash != e.hash)) {
-          return (long) slot << Integer.SIZE | Integer.toUnsignedLong(e.hash);
+          return (long) at << Integer.SIZE | Integer.toUnsignedLong(e.hash);
         }
         if (e.deadline > machine.time()) {
-          rows.accept(e.key, new KvRow(e.value, e.deadline, 0));
+          rows.accept(e.key, KvRow.of(e, 0));
         }
         last = e;
       }
     }
     return 0;
+  }
+
+  /** True for a collection that a page does not count, so that it must travel in fragments. */
+  @InternalApi
+  public static boolean isLarge(Aggregate collection) {
+    return collection.bytes() > PAGE_BYTES;
+  }
+
+  /** Sets the deadline of a key that is there, without a change that WATCH would see. */
+  @InternalApi
+  public void setDeadline(byte[] name, long deadline) {
+    Key key = new Key().set(name);
+    Entry entry = store().find(key);
+    store().load(key, entry.content, deadline, entry.version);
+  }
+
+  /** Publishes the messages of a run on a {@link KvScratch}. */
+  @InternalApi
+  public void publish(List<FeedEvent> messages) {
+    messages.forEach(store().feed()::add);
+  }
+
+  /** The setting {@code notify-keyspace-events}, as bits. */
+  @InternalApi
+  public int keyEvents() {
+    return store().feed().keyEvents();
+  }
+
+  @InternalApi
+  public void setKeyEvents(int classes) {
+    store().feed().setKeyEvents(classes);
   }
 
   /** A query about all keys, such as DBSIZE, of some slots. Any thread may get the reply. */
@@ -100,14 +145,20 @@ public record KvRows(KvStateMachine machine) {
     Store store = store();
     if (ask.op() == KvOp.KEYS) {
       SlotTable[] frozen = store.freeze(slots);
-      return new Scan(slot -> frozen[slot], ask, machine.time())::all;
+      return Scan.of(frozen, ask, machine.time())::all;
     }
-    Scan scan = new Scan(slot -> slots.test(slot) ? store.slot(slot) : null, ask, machine.time());
+    Scan scan =
+        new Scan(
+            table -> slots.test(table % Slots.COUNT) ? store.table(table) : null,
+            ask,
+            machine.time());
     byte[] reply =
         switch (ask.op()) {
           case SCAN -> scan.page();
           case RANDOMKEY -> scan.any();
-          case DBSIZE -> Resp.integer(store.size(slots) - store.hidden(slots));
+          case DBSIZE ->
+              Resp.integer(store.size(ask.database(), slots) - store.hidden(ask.database(), slots));
+          case DATABASES -> Queries.databases(store, slots);
           case COUNT_IN_SLOT, KEYS_IN_SLOT -> SlotKeys.answer(store, ask, slots);
           case BACKUP -> machine.backups().answer(store, slots, ask.number(), ask.second(), now);
           default -> KvErrors.MALFORMED;

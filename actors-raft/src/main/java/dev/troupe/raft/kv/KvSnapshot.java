@@ -2,6 +2,8 @@ package dev.troupe.raft.kv;
 
 import dev.troupe.raft.StateMachine;
 import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.value.Aggregate;
+import dev.troupe.raft.kv.value.Fragment;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -16,7 +18,9 @@ import java.util.List;
  * deadline, both) in the order of the slots. Version 2, written once a key was watched, has what
  * {@link Versions} keeps behind the header, and each key's version behind its deadline. Versions 3
  * and 4 are 1 and 2 with the script cache before the keys, and are written only while it holds
- * something. The same state always makes the same bytes.
+ * something. Versions 5 and 6 are 3 and 4 with the count of the {@link Feed} and its key events
+ * before the keys; there a collection has the length -1, and one {@link Fragment} as its value.
+ * They are written only once the store needs them. The same state always makes the same bytes.
  */
 final class KvSnapshot implements StateMachine.Capture {
 
@@ -24,21 +28,29 @@ final class KvSnapshot implements StateMachine.Capture {
   private static final int WITHOUT_VERSIONS = 1;
   private static final int WITH_VERSIONS = 2;
   private static final int PLUS_SCRIPTS = 2;
-  private static final int LATEST = WITH_VERSIONS + PLUS_SCRIPTS;
+  private static final int PLUS_TYPES = 4;
+  private static final int LATEST = WITH_VERSIONS + PLUS_TYPES;
+  private static final int COLLECTION = -1;
   private static final int MAX_LENGTH = 1 << 29;
 
   private final long time;
   private final long size;
   private final Versions versions;
   private final List<byte[]> scripts;
+  private final boolean plain;
+  private final long events;
+  private final int keyEvents;
   private SlotTable[] slots;
 
-  KvSnapshot(long time, long size, SlotTable[] slots, Versions versions, List<byte[]> scripts) {
-    this.scripts = scripts;
-    this.versions = versions;
+  KvSnapshot(long time, Store store) {
     this.time = time;
-    this.size = size;
-    this.slots = slots;
+    this.size = store.size();
+    this.slots = store.freeze();
+    this.versions = store.versions().copy();
+    this.scripts = store.scripts().sources();
+    this.plain = store.isPlain();
+    this.events = store.feed().head();
+    this.keyEvents = store.feed().keyEvents();
   }
 
   @Override
@@ -47,14 +59,18 @@ final class KvSnapshot implements StateMachine.Capture {
     DataOutputStream data = new DataOutputStream(chunks);
     data.writeInt(MAGIC);
     int version = versions.areKept() ? WITH_VERSIONS : WITHOUT_VERSIONS;
-    data.writeInt(scripts.isEmpty() ? version : version + PLUS_SCRIPTS);
+    data.writeInt(version + (!plain ? PLUS_TYPES : scripts.isEmpty() ? 0 : PLUS_SCRIPTS));
     data.writeLong(time);
     data.writeLong(size);
     if (versions.areKept()) {
       versions.writeTo(data);
     }
-    if (!scripts.isEmpty()) {
+    if (!scripts.isEmpty() || !plain) {
       writeScripts(data);
+    }
+    if (!plain) {
+      data.writeLong(events);
+      data.writeInt(keyEvents);
     }
     for (int slot = 0; slot < slots.length; slot++) {
       SlotTable table = slots[slot];
@@ -77,13 +93,17 @@ final class KvSnapshot implements StateMachine.Capture {
 
   private void write(DataOutputStream data, Entry e) throws IOException {
     data.writeInt(e.key.length);
-    data.writeInt(e.value.length);
+    data.writeInt(e.content instanceof byte[] value ? value.length : COLLECTION);
     data.writeLong(e.deadline);
     if (versions.areKept()) {
       data.writeLong(e.version);
     }
     data.write(e.key);
-    data.write(e.value);
+    if (e.content instanceof Aggregate collection) {
+      Fragment.whole(collection).writeTo(data);
+    } else {
+      data.write(e.value());
+    }
   }
 
   /** Reads what was written into an empty store; returns its log time. */
@@ -107,11 +127,15 @@ final class KvSnapshot implements StateMachine.Capture {
     }
     long time = data.readLong();
     long size = data.readLong();
-    if (version == WITH_VERSIONS || version == WITH_VERSIONS + PLUS_SCRIPTS) {
+    if (version % 2 == 0) {
       store.versions().readFrom(data);
     }
     for (int left = version > WITH_VERSIONS ? length(data.readInt()) : 0; left > 0; left--) {
       store.scripts().add(bytes(data, length(data.readInt())));
+    }
+    if (version > PLUS_TYPES) {
+      store.feed().restartAt(data.readLong());
+      store.feed().setKeyEvents(data.readInt());
     }
     readKeys(data, size, store);
     return time;
@@ -119,17 +143,23 @@ final class KvSnapshot implements StateMachine.Capture {
 
   private static void readKeys(DataInputStream data, long size, Store store) throws IOException {
     Versions versions = store.versions();
-    long now = versions.now();
+
     Key key = new Key();
     for (long i = 0; i < size; i++) {
       int keyLength = length(data.readInt());
-      int valueLength = length(data.readInt());
+      int valueLength = data.readInt();
       long deadline = data.readLong();
-      versions.at(versions.areKept() ? data.readLong() : 0);
+      long version = versions.areKept() ? data.readLong() : 0;
       key.set(bytes(data, keyLength));
-      store.put(key, bytes(data, valueLength), deadline);
+      store.load(
+          key,
+          valueLength == COLLECTION
+              ? Fragment.readFrom(data).value()
+              : bytes(data, length(valueLength)),
+          deadline,
+          version);
     }
-    versions.at(now);
+
     if (data.read() >= 0 || store.size() != size) {
       throw new IOException("the snapshot holds other keys than the " + size + " it announces");
     }

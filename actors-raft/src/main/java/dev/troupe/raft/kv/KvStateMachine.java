@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Keys and values that are bytes, with deadlines in log time: what Redis calls strings. Commands
+ * Keys with the values of Redis, strings and collections, and with deadlines in log time. Commands
  * are {@link KvCommand}s, replies are {@link Resp}; what a command is refused for is a reply too.
  */
 public final class KvStateMachine implements StateMachine {
@@ -64,6 +64,7 @@ public final class KvStateMachine implements StateMachine {
   /** Sets the time of an empty store, also back. */
   void standAt(long timeMillis) {
     time = timeMillis;
+    store.feed().advanceTo(time);
   }
 
   @Override
@@ -77,6 +78,7 @@ public final class KvStateMachine implements StateMachine {
   }
 
   void changedAt(long index) {
+    store.feed().advanceTo(time);
     usage.set(store);
     store.versions().at(index + 1); // where keys expire that do so before the next command
   }
@@ -85,6 +87,7 @@ public final class KvStateMachine implements StateMachine {
   private boolean read(byte[] command) {
     boolean isCommand = reader.read(command);
     store.hideUntil(hiddenUntil(reader));
+    store.effort().reset();
     return isCommand;
   }
 
@@ -96,6 +99,9 @@ public final class KvStateMachine implements StateMachine {
   private byte[] apply() {
     if (reader.op() == KvOp.BACKUP) { // a reply from the log must be the same on all members
       return reader.has(KvCommand.REVISED) ? BackupViews.AMONG_WRITES : KvErrors.MALFORMED;
+    }
+    if (reader.op() == KvOp.FEED) {
+      return KvErrors.MALFORMED; // each member keeps other events
     }
     if (reader.op() == KvOp.WATCH) {
       prepareWatch();
@@ -123,6 +129,11 @@ public final class KvStateMachine implements StateMachine {
   }
 
   private byte[] answer(long now) {
+    if (reader.op() == KvOp.FEED) {
+      return FeedPage.asksForGroups(reader)
+          ? Resp.array(List.of(Resp.bulk("")))
+          : store.feed().page(reader.number(), now).toReply();
+    }
     if (reader.op() == KvOp.BACKUP) {
       return backups.answer(store, slot -> true, reader.number(), reader.second(), now);
     }
@@ -136,6 +147,15 @@ public final class KvStateMachine implements StateMachine {
     return read(query)
         && reader.op().isQuery()
         && new DueKeys(store, timeMillis).areMetBy(reader, inner);
+  }
+
+  /** So a node hears of an event at once, and need not ask all the time. */
+  @Override
+  public boolean holdsBack(byte[] query, byte[] answer, long timeMillis) {
+    return FeedPage.isQuery(query)
+        && read(query)
+        && reader.number() == store.feed().head()
+        && FeedPage.mayWait(reader, timeMillis);
   }
 
   @Override
@@ -167,7 +187,7 @@ public final class KvStateMachine implements StateMachine {
     }
     SlotTable[] frozen = store.freeze();
     long hiddenUntil = hiddenUntil(ask);
-    return () -> new Scan(slot -> frozen[slot], ask, hiddenUntil).all();
+    return () -> Scan.of(frozen, ask, hiddenUntil).all();
   }
 
   @Override
@@ -180,6 +200,7 @@ public final class KvStateMachine implements StateMachine {
     if (timeMillis > time) {
       time = timeMillis;
       backups.dropIdle(time);
+      store.feed().advanceTo(time);
       store.expireUntil(time);
       usage.set(store);
     }
@@ -192,8 +213,7 @@ public final class KvStateMachine implements StateMachine {
 
   @Override
   public Capture capture() {
-    return new KvSnapshot(
-        time, store.size(), store.freeze(), store.versions().copy(), store.scripts().sources());
+    return new KvSnapshot(time, store);
   }
 
   @Override
@@ -201,6 +221,7 @@ public final class KvStateMachine implements StateMachine {
     Store restored = new Store();
     time = KvSnapshot.read(in, restored);
     store = restored;
+    store.feed().advanceTo(time);
     usage.set(store);
   }
 }

@@ -1,5 +1,9 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.command.CollectionCommands;
+import dev.troupe.raft.kv.command.Command;
+import dev.troupe.raft.kv.command.Invocation;
+import dev.troupe.raft.kv.command.KeySpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +41,7 @@ public final class KvSyntax {
     expiry();
     wholeStore();
     scripts();
+    CollectionCommands.all().forEach(KvSyntax::add);
   }
 
   private KvSyntax() {}
@@ -53,7 +58,8 @@ public final class KvSyntax {
 
   /** Null if the store has no such command. */
   static Form find(Words command) {
-    return ALL.get(command.excerpt(0).toLowerCase(Locale.ROOT));
+    String name = command.excerpt(0).toLowerCase(Locale.ROOT);
+    return command.hasTypes() || CollectionCommands.named(name) == null ? ALL.get(name) : null;
   }
 
   private static void readers() {
@@ -88,7 +94,7 @@ public final class KvSyntax {
     add("rename", 3, "write", 1, 2, 1, "Renames a key", KeySyntax::rename);
     add("renamenx", 3, "write fast", 1, 2, 1, "Renames to a new key", KeySyntax::rename);
     add("copy", -3, "write denyoom", 1, 2, 1, "Copies a key", KeySyntax::copy);
-    add("move", 3, "write fast", 1, 1, 1, "Only database 0 exists", KeySyntax::move);
+    add("move", 3, "write fast", 1, 1, 1, "To another database", KeySyntax::move);
     add("restore", -4, "write denyoom", 1, 1, 1, "Sets what DUMP gave", KeySyntax::restore);
     add("del", -2, "write", 1, -1, 1, "Deletes keys", KeySyntax::del);
     add("unlink", -2, "write fast", 1, -1, 1, "Deletes keys", KeySyntax::del);
@@ -148,6 +154,21 @@ public final class KvSyntax {
         "... by its digest",
         ScriptSyntax.eval(KvCommand.READ_ONLY | KvCommand.BY_DIGEST));
     add("script", -2, "noscript scripting", 0, 0, 0, "The script cache", ScriptSyntax::script);
+  }
+
+  private static void add(Command command) {
+    KeySpec keys = command.keys();
+    ALL.put(
+        command.name(),
+        new Form(
+            command.name(),
+            command.arity(),
+            command.flags(),
+            keys.first(),
+            keys.last(),
+            keys.first() == 0 ? 0 : 1,
+            command.summary(),
+            (c, limits) -> Invocation.of(command, c, limits).encode()));
   }
 
   private static void add(

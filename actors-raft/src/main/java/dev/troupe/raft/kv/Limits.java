@@ -1,5 +1,7 @@
 package dev.troupe.raft.kv;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** Refuses what is too large for the store, and names the limit. */
 public final class Limits {
 
@@ -24,7 +26,24 @@ public final class Limits {
     }
   }
 
-  static CommandException over(String what, String key, int limit) {
+  /** Checks a command on collections, whose elements must fit a log entry later, too. */
+  @InternalApi
+  public static void words(Words c, int[] keys, KvSettings limits) throws CommandException {
+    for (int key : keys) {
+      key(c, key, limits);
+    }
+    long bytes = 0;
+    for (int i = 1; i < c.count(); i++) {
+      value(c, i, limits);
+      bytes += Integer.BYTES + c.length(i);
+    }
+    if (bytes > limits.maxCommandBytes()) {
+      throw over("command", "max-command-bytes", limits.maxCommandBytes());
+    }
+  }
+
+  @InternalApi
+  public static CommandException over(String what, String key, int limit) {
     return CommandException.refusal(
         "ERR the " + what + " is over the limit troupe.kv." + key + " = " + limit);
   }

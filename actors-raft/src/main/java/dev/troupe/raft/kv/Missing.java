@@ -13,7 +13,10 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class Missing {
 
-  /** Only commands on data: clients try the others, and fall back on "ERR unknown command". */
+  /**
+   * Of revision 4; revision 5 has many of them. Only commands on data: clients try the others, and
+   * fall back on "ERR unknown command".
+   */
   private static final Set<String> COMMANDS =
       Set.of(
           """
@@ -44,12 +47,18 @@ public final class Missing {
       throw CommandException.refusal(
           "UNSUPPORTED unknown command '"
               + c.excerpt(0)
-              + "': the store has only strings in one database, and no messages");
+              + (c.hasTypes()
+                  ? "': the store lacks this command of Redis"
+                  : "': the store has only strings in one database, and no messages"));
     }
   }
 
   /** For a command on keys behind a refused SELECT. */
-  public static CommandException database() {
+  public static CommandException database(Words c) {
+    if (c.hasTypes()) {
+      return CommandException.refusal(
+          "NODB a SELECT was refused: the store has the databases 0 to 15, and for clients of Redis Cluster only 0");
+    }
     return CommandException.refusal(
         "NODB a SELECT was refused, since the store has only database 0. Use that one, with a"
             + " prefix for your keys; FLUSHDB there deletes the keys of all clients");

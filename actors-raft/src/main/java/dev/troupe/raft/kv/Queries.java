@@ -3,18 +3,25 @@ package dev.troupe.raft.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.dump.DumpFormat;
+import dev.troupe.raft.kv.value.Aggregate;
+import dev.troupe.raft.kv.value.ValueType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What is asked of the store and changes nothing. */
 final class Queries {
 
-  private static final byte[] STRING = Resp.simple("string");
   private static final byte[] NONE = Resp.simple("none");
   private static final long NO_KEY = -2;
   private static final long NO_DEADLINE = -1;
   private static final int LONGEST_EMBEDDED = 44;
+
+  /** Of a collection's memory; its dump is smaller, and takes a few milliseconds for each MiB. */
+  private static final long LARGEST_DUMP = 32 << 20;
 
   private final Store store;
   private final KvReader ask;
@@ -31,11 +38,37 @@ final class Queries {
   }
 
   byte[] answer() {
+    try {
+      return execute();
+    } catch (WrongTypeException e) {
+      return KvErrors.WRONG_TYPE;
+    }
+  }
+
+  /** See {@link KvOp#DATABASES}. */
+  static byte[] databases(Store store, IntPredicate slots) {
+    List<byte[]> counts = new ArrayList<>();
+    for (int database = 0; database < Databases.COUNT; database++) {
+      long hidden = store.hidden(database, slots);
+      counts.add(Resp.integer(store.size(database, slots) - hidden));
+      counts.add(Resp.integer(store.expiring(database, slots) - hidden));
+    }
+    return Resp.array(counts);
+  }
+
+  private byte[] execute() {
     switch (ask.op()) {
       case DBSIZE:
-        return Resp.integer(store.size() - store.hidden());
+        return Resp.integer(
+            store.size(ask.database()) - store.hidden(ask.database(), slot -> true));
+      case DATABASES:
+        return databases(store, slot -> true);
+      case COLLECTION_QUERY:
+        return StoreKeyspace.run(store, ask, time, Long.MAX_VALUE);
+      case KEY_EVENTS:
+        return Resp.bulk(KeyEvents.text(store.feed().keyEvents()));
       case RANDOMKEY:
-        return new Scan(store::slot, ask, store.hiddenUntil()).any();
+        return new Scan(store::table, ask, store.hiddenUntil()).any();
       case TIME:
         return Resp.array(
             List.of(
@@ -47,9 +80,9 @@ final class Queries {
                 .mapToObj(i -> Resp.integer(store.scripts().has(ask.copy(i)) ? 1 : 0))
                 .toList());
       case SCAN:
-        return new Scan(store::slot, ask, store.hiddenUntil()).page();
+        return new Scan(store::table, ask, store.hiddenUntil()).page();
       case KEYS:
-        return new Scan(store::slot, ask, store.hiddenUntil()).all();
+        return new Scan(store::table, ask, store.hiddenUntil()).all();
       case COUNT_IN_SLOT, KEYS_IN_SLOT:
         return SlotKeys.answer(store, ask, slot -> true);
       default:
@@ -61,11 +94,13 @@ final class Queries {
     switch (ask.op()) {
       case GET:
         return value(find(0));
+      case REPLY:
+        return ask.copy(0);
       case MGET:
         return mget();
       case STRLEN:
         Entry entry = find(0);
-        return Resp.integer(entry == null ? 0 : entry.value.length);
+        return Resp.integer(entry == null ? 0 : entry.value().length);
       case GETRANGE:
         return range(find(0), ask.number(), ask.second());
       case EXISTS:
@@ -75,13 +110,11 @@ final class Queries {
       case TTL:
         return Resp.integer(ttl(find(0)));
       case TYPE:
-        return find(0) == null ? NONE : STRING;
+        return type(find(0));
       case GETBIT:
         return Resp.integer(bit(bytes(find(0)), ask.number()));
       case LCS:
-        return ask.count() < 2
-            ? KvErrors.MALFORMED
-            : Lcs.answer(bytes(find(0)), bytes(find(1)), ask);
+        return ask.count() < 2 ? KvErrors.MALFORMED : lcs(find(0), find(1));
       case DUMP, ENCODING, REFCOUNT, MEMORY:
         return describe(find(0));
       default:
@@ -89,8 +122,18 @@ final class Queries {
     }
   }
 
+  private byte[] lcs(Entry a, Entry b) {
+    return Stream.of(a, b).anyMatch(entry -> entry != null && entry.type() != ValueType.STRING)
+        ? Resp.error("ERR The specified keys must contain string values")
+        : Lcs.answer(bytes(a), bytes(b), ask);
+  }
+
+  private static byte[] type(Entry entry) {
+    return entry == null ? NONE : Resp.simple(entry.type().word());
+  }
+
   static byte[] value(Entry entry) {
-    return entry == null ? Resp.NULL : Resp.bulk(entry.value);
+    return entry == null ? Resp.NULL : Resp.bulk(entry.value());
   }
 
   private Entry find(int argument) {
@@ -104,7 +147,7 @@ final class Queries {
   }
 
   static byte[] bytes(Entry entry) {
-    return entry == null ? new byte[0] : entry.value;
+    return entry == null ? new byte[0] : entry.value();
   }
 
   /** Bits count from the highest of the first byte. */
@@ -119,10 +162,36 @@ final class Queries {
     int overhead =
         Store.KEY_OVERHEAD + (entry.deadline == Store.NEVER ? 0 : Store.DEADLINE_OVERHEAD);
     return switch (ask.op()) {
-      case DUMP -> Resp.bulk(DumpFormat.write(entry.value));
-      case ENCODING -> Resp.bulk(encoding(entry.value));
-      case MEMORY -> Resp.integer(overhead + entry.key.length + entry.value.length);
+      case DUMP -> dump(entry);
+      case ENCODING -> Resp.bulk(encoding(entry));
+      case MEMORY -> Resp.integer(overhead + entry.bytes());
       default -> Resp.integer(1);
+    };
+  }
+
+  private byte[] dump(Entry entry) {
+    if (!(entry.content instanceof Aggregate collection)) {
+      return Resp.bulk(DumpFormat.write(entry.value()));
+    }
+    if (collection.bytes() > LARGEST_DUMP) {
+      return Resp.error("TOOLARGE DUMP takes collections of up to 32 MiB, as MEMORY USAGE counts");
+    }
+    try {
+      store.effort().charge(collection.bytes() / Long.BYTES);
+    } catch (CommandException e) {
+      return Resp.error(e.getMessage());
+    }
+    return Resp.bulk(DumpFormat.write(collection));
+  }
+
+  /** The name of the encoding in which Redis keeps a large value of the type. */
+  private static String encoding(Entry entry) {
+    return switch (entry.type()) {
+      case STRING -> encoding(entry.value());
+      case LIST -> "quicklist";
+      case SET, HASH -> "hashtable";
+      case ZSET -> "skiplist";
+      case STREAM -> "stream";
     };
   }
 
@@ -141,7 +210,8 @@ final class Queries {
     long size = 0;
     for (int i = 0; i < ask.count(); i++) {
       Entry entry = find(i);
-      size += entry == null ? Resp.NULL.length : Resp.bulkSize(entry.value.length);
+      entry = entry != null && entry.type() == ValueType.STRING ? entry : null;
+      size += entry == null ? Resp.NULL.length : Resp.bulkSize(entry.value().length);
       if (size > limit) {
         return KvErrors.REPLY_TOO_LARGE;
       }
@@ -152,13 +222,13 @@ final class Queries {
 
   /** Both ends are included; negative ones count from the end. */
   private static byte[] range(Entry entry, long from, long to) {
-    int length = entry == null ? 0 : entry.value.length;
+    int length = entry == null ? 0 : entry.value().length;
     long first = Math.max(0, from < 0 ? length + from : from);
     long last = Math.min(length - 1, to < 0 ? length + to : to);
     if (first > last) {
       return Resp.bulk(new byte[0]);
     }
-    return Resp.bulk(entry.value, (int) first, (int) (last - first + 1));
+    return Resp.bulk(entry.value(), (int) first, (int) (last - first + 1));
   }
 
   private byte[] exists() {

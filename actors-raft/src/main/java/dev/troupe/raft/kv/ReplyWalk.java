@@ -3,6 +3,7 @@ package dev.troupe.raft.kv;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Steps through a reply in version 3 of the protocol, from one element to the next. */
 public final class ReplyWalk {
@@ -26,6 +27,27 @@ public final class ReplyWalk {
     return elements;
   }
 
+  /** The bytes of a bulk string. */
+  @InternalApi
+  public static byte[] text(byte[] bulk) {
+    return texts(bulk).get(0);
+  }
+
+  /** The bulk strings and doubles in a reply, at any depth. */
+  @InternalApi
+  public static List<byte[]> texts(byte[] reply) {
+    List<byte[]> texts = new ArrayList<>();
+    for (ReplyWalk walk = new ReplyWalk(reply); !walk.isAtEnd(); ) {
+      int from = walk.at;
+      int length = (int) walk.step();
+      int end = walk.at - 2;
+      if (reply[from] == '$' || reply[from] == ',') {
+        texts.add(Arrays.copyOfRange(reply, reply[from] == '$' ? end - length : from + 1, end));
+      }
+    }
+    return texts;
+  }
+
   public int position() {
     return at;
   }
@@ -43,6 +65,7 @@ public final class ReplyWalk {
   public long step() {
     byte type = reply[at++];
     long number = 0;
+    boolean isNull = type == '*' && reply[at] == '-';
     while (reply[at] != '\r') {
       number = number * 10 + reply[at++] - '0';
     }
@@ -50,7 +73,7 @@ public final class ReplyWalk {
     if (type == '$' || type == '=') {
       at += (int) number + 2;
     }
-    return number;
+    return isNull ? 0 : number;
   }
 
   /** Goes past one element with all that is in it. */

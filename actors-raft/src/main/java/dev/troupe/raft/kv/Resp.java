@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Replies in the encoding of the Redis protocol, version 3. The arrays that it returns may be
@@ -124,5 +125,11 @@ public final class Resp {
     return text.indexOf('\r') < 0 && text.indexOf('\n') < 0
         ? text
         : text.replace('\r', ' ').replace('\n', ' ');
+  }
+
+  /** True for null, also in the form of an array that some replies have for clients of RESP2. */
+  @InternalApi
+  public static boolean isNull(byte[] reply) {
+    return reply[0] == '_' || (reply[0] == '*' && reply[1] == '-');
   }
 }

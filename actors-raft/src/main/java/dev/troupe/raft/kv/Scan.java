@@ -1,6 +1,7 @@
 package dev.troupe.raft.kv;
 
 import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.value.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -20,19 +21,28 @@ final class Scan {
   private final IntFunction<SlotTable> slots;
   private final KvReader ask;
   private final Glob glob;
+  private final ValueType type; // null for any
+
   private final List<byte[]> found = new ArrayList<>();
   private final long hiddenUntil;
   private long size;
 
   /**
-   * @param slots the table of each slot; null for an empty one
+   * @param tables by {@link Key#table}; null for an empty one
    * @param hiddenUntil keys with a deadline up to this time are left out
    */
-  Scan(IntFunction<SlotTable> slots, KvReader ask, long hiddenUntil) {
+  Scan(IntFunction<SlotTable> tables, KvReader ask, long hiddenUntil) {
     this.hiddenUntil = hiddenUntil;
-    this.slots = slots;
+    int database = ask.database();
+    this.slots = slot -> tables.apply(Key.table(database, slot));
+    this.type = ValueType.byCode((ask.flags() >> KvCommand.TYPE_SHIFT & 7) - 1);
     this.ask = ask;
     this.glob = ask.count() > 0 ? new Glob(ask.copy(0)) : null;
+  }
+
+  /** For tables that a store has frozen. */
+  static Scan of(SlotTable[] frozen, KvReader ask, long hiddenUntil) {
+    return new Scan(table -> table < frozen.length ? frozen[table] : null, ask, hiddenUntil);
   }
 
   /** All keys that match; the number is the largest reply that is wanted, in bytes. */
@@ -68,7 +78,7 @@ final class Scan {
       }
       for (Entry e = table.ceiling(begun ? 0 : (int) ask.number()); e != null; e = table.after(e)) {
         if (e.deadline > hiddenUntil) {
-          return Resp.bulk(e.key);
+          return Resp.bulk(Databases.name(e.key));
         }
       }
       begun = true;
@@ -93,8 +103,11 @@ final class Scan {
   }
 
   private void take(Entry e) {
-    if (e.deadline > hiddenUntil && (glob == null || glob.matches(e.key))) {
-      byte[] key = Resp.bulk(e.key);
+    byte[] name = Databases.name(e.key);
+    if (e.deadline > hiddenUntil
+        && (type == null || type == e.type())
+        && (glob == null || glob.matches(name))) {
+      byte[] key = Resp.bulk(name);
       size += key.length;
       found.add(key);
     }

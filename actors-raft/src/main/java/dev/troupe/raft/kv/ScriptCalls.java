@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.troupe.raft.kv.SlotTable.Entry;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The commands that one run of a script calls. */
@@ -22,6 +23,10 @@ final class ScriptCalls {
   private static final int WORK_PER_SLOT = 8;
   private static final int WORK_PER_DIGIT = 256;
 
+  /** The errors of the store's limits on a command, each of which names its setting. */
+  private static final Pattern LIMIT =
+      Pattern.compile("-TOOLARGE |-ERR the [a-z ]+ troupe\\.kv\\.max-");
+
   private final Store store;
   private final Access access;
   private final KvSettings limits;
@@ -32,6 +37,9 @@ final class ScriptCalls {
   private boolean hasWritten;
   private boolean strict;
   private boolean selectRefused;
+  private boolean types;
+  private boolean metLimit;
+  private int database;
   private ScriptReach reach; // null: any key
 
   ScriptCalls(Store store, Access access, KvSettings limits, long time, ScriptShare share) {
@@ -51,10 +59,26 @@ final class ScriptCalls {
     strict = true;
   }
 
+  /** See {@link KvCommand#TYPES}. */
+  void serveTypes(int selected) {
+    types = true;
+    database = selected;
+  }
+
+  /** True if a command was refused for its size or its work. */
+  boolean hasMetLimit() {
+    return metLimit;
+  }
+
   /** The reply to one command, which has at least a name. */
-  byte[] call(List<byte[]> words) {
+  byte[] call(List<byte[]> words, boolean resp2) {
+    byte[] reply = answer(new Said(words, time, share.random, types, database, resp2));
+    metLimit |= reply[0] == '-' && LIMIT.matcher(new String(reply, ISO_8859_1)).lookingAt();
+    return reply;
+  }
+
+  private byte[] answer(Words command) {
     try {
-      Words command = new Said(words, time, share.random);
       KvSyntax.Form form = KvSyntax.find(command);
       return form == null ? withoutStore(command) : execute(form, command);
     } catch (CommandException e) {
@@ -71,7 +95,7 @@ final class ScriptCalls {
     }
     selectRefused |= strict && c.is(0, "select");
     if (c.is(0, "select") && c.count() == 2) {
-      Limits.database(c, 1);
+      database = Databases.number(c, 1);
       selectRefused = false;
       return Resp.OK;
     }
@@ -85,9 +109,9 @@ final class ScriptCalls {
   private byte[] execute(KvSyntax.Form form, Words command) throws CommandException {
     admit(form, command);
     share.charge(command.is(0, "restore") ? limits.maxValueBytes() : 0); // it may be compressed
-    byte[] payload = form.parser().encode(command, limits);
+    byte[] payload = Databases.scope(database, form.parser().encode(command, limits));
     KvCommand.addFlag(payload, KvCommand.REVISED);
-    if (reach != null) {
+    if (reach != null && !command.is(0, "publish")) {
       long unloaded = store.bytes();
       reach.admit(KvFootprint.of(payload));
       share.loaded(store.bytes() - unloaded);
@@ -99,14 +123,14 @@ final class ScriptCalls {
         one.op().isQuery()
             ? new Queries(store, one, time).answer()
             : new Commands(store, one, time).apply();
-    hasWritten |= !one.op().isQuery();
+    hasWritten |= !one.op().isQuery() && !command.is(0, "publish");
     share.done(reply.length + Math.max(0, store.bytes() - before));
     return reply;
   }
 
   private void admit(KvSyntax.Form form, Words command) throws CommandException {
     if (selectRefused) {
-      throw Missing.database();
+      throw Missing.database(command);
     }
     if (!KvSyntax.fits(form.arity(), command.count())) {
       throw new CommandException("ERR Wrong number of args calling Redis command from script");
@@ -119,6 +143,9 @@ final class ScriptCalls {
     }
     if (form.flags().contains("write") && access == Access.READ) {
       throw new CommandException("ERR Write commands are not allowed from read-only scripts.");
+    }
+    if (form.name().equals("publish")) {
+      share.published(command.length(1) + command.length(2));
     }
     if (form.flags().contains("denyoom")) {
       if (access == Access.SHRINK && !hasWritten) { // as in Redis: never half-way
@@ -134,7 +161,11 @@ final class ScriptCalls {
         + switch (one.op()) {
           case KEYS -> slots + walk(store.size());
           case SCAN -> slots + walk(Math.min(store.size(), one.second()));
-          case FLUSH -> slots;
+          case FLUSH ->
+              slots
+                  + (one.has(KvCommand.ONE_DATABASE) && store.size(database) < store.size()
+                      ? WORK_PER_KEY * store.size(database)
+                      : 0);
           case RANDOMKEY -> slots + WORK_PER_KEY * store.hidden();
           case DBSIZE -> WORK_PER_KEY * store.hidden();
           case APPEND, SETRANGE, SETBIT, DUMP -> valueBytes(0);
@@ -154,10 +185,17 @@ final class ScriptCalls {
 
   private long valueBytes(int argument) {
     Entry entry = store.find(one.key(key, argument));
-    return entry == null ? 0 : entry.value.length;
+    return entry != null && entry.content instanceof byte[] value ? value.length : 0;
   }
 
-  private record Said(List<byte[]> words, long nowMillis, Random chance) implements Words {
+  private record Said(
+      List<byte[]> words,
+      long nowMillis,
+      Random chance,
+      boolean hasTypes,
+      int database,
+      boolean isResp2)
+      implements Words {
     private static final int EXCERPT = 128;
 
     @Override

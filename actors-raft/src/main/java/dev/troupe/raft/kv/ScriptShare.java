@@ -15,13 +15,15 @@ final class ScriptShare {
   private static final long MOST_GROWTH = 16L << 20;
   private static final long WORK_PER_SOURCE_BYTE = 64;
 
-  final Budget interpreter = new Budget();
+  final Budget interpreter;
   final Random random;
   private final Store store;
   private long bytesBefore;
   private long work;
+  private int refusals;
 
-  ScriptShare(Store store, long seed) {
+  ScriptShare(Store store, long seed, boolean wide) {
+    this.interpreter = wide ? Budget.wide() : new Budget();
     this.store = store;
     this.bytesBefore = store.bytes();
     this.random = new Random(seed);
@@ -36,8 +38,14 @@ final class ScriptShare {
   void charge(long more) throws CommandException {
     done(more);
     if (work > MOST_WORK) {
+      refusals++;
       throw new CommandException("ERR the script's commands are over their limit of work");
     }
+  }
+
+  /** How often a script has run into a limit of the entry. */
+  int limitsReached() {
+    return refusals + interpreter.exceeded();
   }
 
   void done(long more) {
@@ -49,8 +57,15 @@ final class ScriptShare {
     bytesBefore += bytes;
   }
 
+  /** Messages count as growth, since the group keeps them for a while. */
+  void published(long bytes) throws CommandException {
+    checkGrowth();
+    bytesBefore -= bytes;
+  }
+
   void checkGrowth() throws CommandException {
     if (store.bytes() - bytesBefore > MOST_GROWTH) {
+      refusals++;
       throw new CommandException(
           "ERR a script may add at most " + MOST_GROWTH + " bytes to the store");
     }

@@ -36,7 +36,8 @@ final class ScriptSyntax {
       if (c.count() != 3) {
         throw CommandException.arity("script|load");
       }
-      return KvCommand.encode(KvOp.SCRIPT_LOAD, c.bytes(2));
+      return KvCommand.encode(
+          KvOp.SCRIPT_LOAD, c.hasTypes() ? KvCommand.TYPES : 0, 0, 0, c.bytes(2));
     }
     if (c.is(1, "exists")) {
       if (c.count() < 3) {

@@ -1,8 +1,11 @@
 package dev.troupe.raft.kv;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.troupe.raft.script.ScriptEngine;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Applies EVAL, SCRIPT LOAD and SCRIPT FLUSH. The scripts of one entry share their limits. */
@@ -45,7 +48,7 @@ final class Scripts {
       return Resp.OK;
     }
     if (share == null) {
-      share = new ScriptShare(store, 31 * index + time);
+      share = new ScriptShare(store, 31 * index + time, ask.has(KvCommand.TYPES));
     }
     try {
       if (ask.op() == KvOp.EVAL) {
@@ -85,19 +88,50 @@ final class Scripts {
       calls.confineTo(
           new ScriptReach(copies(ask, FIRST_KEY, args), ask.has(KvCommand.SAME_SLOT), load));
     }
-    byte[] reply =
-        engine.run(
-            source,
-            copies(ask, FIRST_KEY, args),
-            copies(ask, args, ask.count()),
-            share.random.nextLong(),
-            RESP3,
-            (words, protocol) ->
-                protocol == RESP3 ? calls.call(words) : Resp2.of(calls.call(words)),
-            share.interpreter);
-    return reply.length > Math.min(room, limits.maxReplyBytes())
-        ? KvErrors.SCRIPT_REPLY_TOO_LARGE
-        : reply;
+    if (ask.has(KvCommand.TYPES)) {
+      calls.serveTypes((int) ask.second() & Databases.FLAG_BITS);
+    }
+    List<byte[]> keys = copies(ask, FIRST_KEY, args).stream().map(Databases::name).toList();
+    Supplier<byte[]> run =
+        () ->
+            engine.run(
+                source,
+                keys,
+                copies(ask, args, ask.count()),
+                share.random.nextLong(),
+                RESP3,
+                (words, protocol) ->
+                    protocol == RESP3
+                        ? calls.call(words, false)
+                        : Resp2.of(calls.call(words, true)),
+                share.interpreter);
+    long most = Math.min(room, limits.maxReplyBytes());
+    if (ask.has(KvCommand.TYPES)) {
+      return wholeOrNot(store, run, calls, most);
+    }
+    byte[] reply = run.get();
+    return reply.length > most ? KvErrors.SCRIPT_REPLY_TOO_LARGE : reply;
+  }
+
+  /** Redis has no such limits, so no script expects to be stopped half-way. */
+  private byte[] wholeOrNot(Store store, Supplier<byte[]> run, ScriptCalls calls, long mostBytes) {
+    int limitsBefore = share.limitsReached();
+    UndoLog log = new UndoLog(store);
+    store.logTo(log);
+    byte[] reply = run.get();
+    store.logTo(null);
+    boolean limited = share.limitsReached() > limitsBefore || calls.hasMetLimit();
+    if (!limited && reply.length <= mostBytes) {
+      return reply;
+    }
+    log.undo();
+    String why =
+        !limited
+            ? "ERR the script's reply is over troupe.kv.max-reply-bytes"
+            : reply[0] == '-'
+                ? new String(reply, 1, reply.length - 3, UTF_8)
+                : "ERR a command of the script has reached a limit";
+    return Resp.error(why + " (the script is undone)");
   }
 
   private ScriptEngine.Checked check(byte[] source) throws CommandException {

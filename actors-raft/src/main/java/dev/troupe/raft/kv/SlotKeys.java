@@ -16,9 +16,10 @@ final class SlotKeys {
       return KvErrors.MALFORMED;
     }
     int slot = (int) ask.number();
-    SlotTable table = slots.test(slot) ? store.slot(slot) : null;
+    SlotTable table = slots.test(slot) ? store.table(0, slot) : null;
     if (ask.op() == KvOp.COUNT_IN_SLOT) {
-      return Resp.integer(table == null ? 0 : table.size() - store.hidden(other -> other == slot));
+      return Resp.integer(
+          table == null ? 0 : table.size() - store.hidden(0, other -> other == slot));
     }
     return ask.count() == 1 && ask.length(0) == Integer.BYTES
         ? keys(table, store.hiddenUntil(), ask.second(), ByteBuffer.wrap(ask.copy(0)).getInt())

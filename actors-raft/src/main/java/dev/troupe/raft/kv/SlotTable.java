@@ -1,5 +1,9 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.value.Aggregate;
+import dev.troupe.raft.kv.value.ValueType;
+import java.util.function.Consumer;
+
 /**
  * The keys of one slot: a hash table whose buckets are ranges of the hash, in ascending order, and
  * whose chains are sorted. So its order is a function of its keys alone, a position in it stays
@@ -16,21 +20,39 @@ final class SlotTable {
     private final int epoch;
     final int hash;
     final byte[] key;
-    byte[] value;
+    Object content; // the bytes of a string, or an Aggregate
     long deadline;
     long version; // as Versions has it
     Entry next;
 
-    private Entry(int epoch, int hash, byte[] key, byte[] value, long deadline) {
+    private Entry(int epoch, int hash, byte[] key, Object content, long deadline) {
       this.epoch = epoch;
       this.hash = hash;
       this.key = key;
-      this.value = value;
+      this.content = content;
       this.deadline = deadline;
     }
 
+    /** The bytes of a string; throws a {@link WrongTypeException} for a collection. */
+    byte[] value() {
+      if (content instanceof byte[] string) {
+        return string;
+      }
+      throw new WrongTypeException();
+    }
+
+    ValueType type() {
+      return content instanceof Aggregate collection ? collection.type() : ValueType.STRING;
+    }
+
+    /** Of its key and its value. */
+    long bytes() {
+      return key.length
+          + (content instanceof byte[] string ? string.length : ((Aggregate) content).bytes());
+    }
+
     private Entry copy(int newEpoch) {
-      Entry copy = new Entry(newEpoch, hash, key, value, deadline);
+      Entry copy = new Entry(newEpoch, hash, key, content, deadline);
       copy.version = version;
       copy.next = next;
       return copy;
@@ -91,11 +113,11 @@ final class SlotTable {
   }
 
   /** Adds a key that is not there. */
-  Entry add(Key key, byte[] value, long deadline) {
+  Entry add(Key key, Object content, long deadline) {
     if (size >= buckets.length && bits < MAX_BITS) {
       resize(bits + 1);
     }
-    Entry entry = new Entry(epoch, key.hash(), key.copy(), value, deadline);
+    Entry entry = new Entry(epoch, key.hash(), key.copy(), content, deadline);
     link(key, entry);
     size++;
     return entry;
@@ -138,6 +160,12 @@ final class SlotTable {
   /** The entry after this one; null after the last. */
   Entry after(Entry e) {
     return e.next != null ? e.next : firstFrom((e.hash >>> -bits) + 1);
+  }
+
+  void forEach(Consumer<Entry> action) {
+    for (Entry e = first(); e != null; e = after(e)) {
+      action.accept(e);
+    }
   }
 
   Entry first() {

@@ -1,18 +1,22 @@
 package dev.troupe.raft.kv;
 
 import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.command.Effort;
+import dev.troupe.raft.kv.value.Aggregate;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.TreeSet;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The keys, by slot, and the queue of their deadlines. A capture costs one array of 16,384
- * references; after it a slot's buckets are copied before their first change, and so is each entry.
+ * The keys, in a table for each slot of each database, and their deadlines. A capture costs one
+ * array of 16,384 references for each database up to the highest in use; after it a table's buckets
+ * are copied before their first change, and so is each entry.
  */
 final class Store {
-
   /** The deadline of a key that does not expire. */
   static final long NEVER = Long.MAX_VALUE;
 
@@ -31,24 +35,22 @@ final class Store {
   /** For {@link #hideUntil}. */
   static final long HIDE_NOTHING = Long.MIN_VALUE;
 
-  record Deadline(long at, byte[] key) implements Comparable<Deadline> {
-    @Override
-    public int compareTo(Deadline other) {
-      int order = Long.compare(at, other.at);
-      return order != 0 ? order : Arrays.compareUnsigned(key, other.key);
-    }
-  }
+  /** By {@link Key#table}. */
+  private SlotTable[] tables = new SlotTable[Slots.COUNT];
 
-  private final SlotTable[] slots = new SlotTable[Slots.COUNT];
-  private final TreeSet<Deadline> deadlines = new TreeSet<>();
-  private final ExpiringKeys expiringBySlot = new ExpiringKeys();
+  private final long[] sizes = new long[Databases.COUNT];
+  private final Deadlines deadlines = new Deadlines();
   private final Key expired = new Key();
   private final Versions versions = new Versions();
   private final ScriptCache scripts;
   private final KeyCounts counts = new KeyCounts();
+  private final Feed feed = new Feed();
+  private final Effort effort = new Effort();
+  private UndoLog undoLog; // null outside of scripts
   private long hiddenUntil = HIDE_NOTHING;
   private long keyBytes;
   private long size;
+  private long collections;
   private long bytes;
   private int epoch;
 
@@ -60,22 +62,33 @@ final class Store {
     this.scripts = scripts;
   }
 
-  /** The number of keys in some slots. */
-  long size(IntPredicate wanted) {
-    return IntStream.range(0, slots.length)
-        .filter(slot -> slots[slot] != null && wanted.test(slot))
-        .mapToLong(slot -> slots[slot].size())
-        .sum();
+  /** The number of keys of a database in some slots, the hidden ones too. */
+  long size(int database, IntPredicate wanted) {
+    return sizes[database] == 0
+        ? 0
+        : IntStream.range(0, Slots.COUNT)
+            .filter(slot -> table(database, slot) != null && wanted.test(slot))
+            .mapToLong(slot -> table(database, slot).size())
+            .sum();
   }
 
-  /** The number of keys. */
+  long size(int database) {
+    return sizes[database];
+  }
+
+  /** The number of keys in all databases. */
   long size() {
     return size;
   }
 
+  /** True if it holds only what stores before revision 5 could. */
+  boolean isPlain() {
+    return collections == 0 && sizes[0] == size && feed.head() == 0 && feed.keyEvents() == 0;
+  }
+
   /** What the keys, values and deadlines take, in bytes of memory, roughly. */
   long bytes() {
-    return bytes;
+    return bytes + (long) DEADLINE_OVERHEAD * deadlines.size();
   }
 
   /** The number of keys that have a deadline. */
@@ -83,8 +96,12 @@ final class Store {
     return deadlines.size();
   }
 
+  long expiring(int database, IntPredicate slots) {
+    return deadlines.count(database, slots);
+  }
+
   ExpiringKeys expiringBySlot() {
-    return expiringBySlot;
+    return deadlines.bySlot();
   }
 
   /** When keys were changed. */
@@ -114,22 +131,18 @@ final class Store {
 
   /** How many such keys there are; takes time for each. */
   long hidden() {
-    return deadlines.headSet(after(hiddenUntil)).size();
+    return deadlines.upTo(hiddenUntil).size();
   }
 
-  long hidden(IntPredicate inSlots) {
-    return deadlines.headSet(after(hiddenUntil)).stream()
-        .filter(due -> inSlots.test(Slots.of(due.key())))
+  long hidden(int database, IntPredicate inSlots) {
+    return deadlines.upTo(hiddenUntil).stream()
+        .filter(due -> Databases.of(due.key()) == database && inSlots.test(Slots.of(due.key())))
         .count();
   }
 
   /** The keys that are not hidden, and whose deadline is this time or before it. */
-  Iterator<Deadline> dueBy(long time) {
-    return deadlines.subSet(after(hiddenUntil), after(Math.max(time, hiddenUntil))).iterator();
-  }
-
-  private static Deadline after(long time) {
-    return new Deadline(Math.min(time, NEVER - 1) + 1, new byte[0]);
+  Iterator<Deadlines.Deadline> dueBy(long time) {
+    return deadlines.between(hiddenUntil, time).iterator();
   }
 
   long meanKeyBytes() {
@@ -144,34 +157,94 @@ final class Store {
     return counts;
   }
 
-  private Entry stored(Key key) {
-    SlotTable table = slots[key.slot()];
+  Feed feed() {
+    return feed;
+  }
+
+  Effort effort() {
+    return effort;
+  }
+
+  /** Notes the changes from now on in this log; null for none. */
+  void logTo(UndoLog log) {
+    undoLog = log;
+  }
+
+  /** Also a hidden key. */
+  Entry stored(Key key) {
+    SlotTable table = table(key.table());
     return table == null ? null : table.find(key);
   }
 
-  /** Sets a key's value and deadline, whether it is there or not. */
-  void put(Key key, byte[] value, long deadline) {
-    SlotTable table = forChange(key.slot());
-    Entry entry = table.change(key);
-    if (entry == null) {
-      entry = table.add(key, value, NEVER);
-      size++;
-      keyBytes += entry.key.length;
-      bytes += KEY_OVERHEAD + entry.key.length + value.length;
-    } else {
-      bytes += value.length - entry.value.length;
-      entry.value = value;
-      counts.expired += entry.deadline <= hiddenUntil ? 1 : 0;
+  /**
+   * Sets a key's value, bytes or an {@link Aggregate}, and its deadline, whether it is there or
+   * not.
+   */
+  void put(Key key, Object content, long deadline) {
+    beforeChange(key);
+    Entry entry = forChange(key.table()).change(key);
+    boolean isNew = entry == null || entry.deadline <= hiddenUntil;
+    if (isNew && entry != null) {
+      noteExpiry(key);
     }
-    entry.version = versions.now();
-    moveDeadline(key.slot(), entry, deadline);
+    if (content instanceof Aggregate value && wakesClients(value, isNew ? null : entry.content)) {
+      feed.add(new FeedEvent(key.copy(), null));
+    }
+    write(key, entry, content, deadline, versions.now());
+  }
+
+  /** Those that wait for a list wake each other while it has items. */
+  private static boolean wakesClients(Aggregate value, Object before) {
+    return switch (value.type()) {
+      case LIST, ZSET -> !value.getClass().isInstance(before);
+      case STREAM -> true;
+      default -> false;
+    };
+  }
+
+  /** Sets a key as it is, or was, elsewhere: that is no event, and is never undone. */
+  void load(Key key, Object content, long deadline, long version) {
+    write(key, forChange(key.table()).change(key), content, deadline, version);
+  }
+
+  private void write(Key key, Entry old, Object content, long deadline, long version) {
+    Entry entry = old;
+    if (entry == null) {
+      entry = tables[key.table()].add(key, content, NEVER);
+    } else {
+      count(key.table(), entry, -1);
+      entry.content = content;
+    }
+    count(key.table(), entry, 1);
+    entry.version = version;
+    moveDeadline(key.table(), entry, deadline);
+  }
+
+  /** Adds an entry to the sums, or takes it out of them. */
+  private void count(int table, Entry entry, int sign) {
+    size += sign;
+    sizes[table / Slots.COUNT] += sign;
+    collections += entry.content instanceof Aggregate ? sign : 0;
+    keyBytes += (long) sign * entry.key.length;
+    bytes += sign * (KEY_OVERHEAD + entry.bytes());
   }
 
   /** Sets the deadline of a key that is there. */
   void expireAt(Key key, long deadline) {
-    Entry entry = forChange(key.slot()).change(key);
+    beforeChange(key);
+    Entry entry = forChange(key.table()).change(key);
     entry.version = versions.now();
-    moveDeadline(key.slot(), entry, deadline);
+    moveDeadline(key.table(), entry, deadline);
+    feed.keyEvent(KeyEvents.GENERIC, deadline == NEVER ? "persist" : "expire", key);
+  }
+
+  /** Removes a key on a client's behalf, which is an event. True if it was there. */
+  boolean delete(Key key) {
+    boolean wasThere = remove(key);
+    if (wasThere) {
+      feed.keyEvent(KeyEvents.GENERIC, "del", key);
+    }
+    return wasThere;
   }
 
   /** True if the key was there. */
@@ -179,108 +252,132 @@ final class Store {
     if (stored(key) == null) {
       return false;
     }
-    SlotTable table = forChange(key.slot());
+    beforeChange(key);
+    SlotTable table = forChange(key.table());
     Entry entry = table.remove(key);
     boolean wasThere = entry.deadline > hiddenUntil;
-    counts.expired += wasThere ? 0 : 1;
+    if (!wasThere) {
+      noteExpiry(key);
+    }
     versions.remove(entry.hash);
-    moveDeadline(key.slot(), entry, NEVER);
-    size--;
-    keyBytes -= entry.key.length;
-    bytes -= KEY_OVERHEAD + entry.key.length + entry.value.length;
+    moveDeadline(key.table(), entry, NEVER);
+    count(key.table(), entry, -1);
     if (table.size() == 0) {
-      slots[key.slot()] = null;
+      tables[key.table()] = null;
     }
     return wasThere;
   }
 
+  private void noteExpiry(Key key) {
+    counts.expired++;
+    feed.keyEvent(KeyEvents.EXPIRED, "expired", key);
+  }
+
+  private void beforeChange(Key key) {
+    if (undoLog != null) {
+      undoLog.beforeChange(key, stored(key));
+    }
+  }
+
+  /** Empties all databases. */
   void clear() {
     if (size > 0) {
       versions.flush();
     }
-    Arrays.fill(slots, null);
+    if (undoLog != null) {
+      Stream.of(tables).filter(Objects::nonNull).forEach(undoLog::beforeDrop);
+    }
+    Arrays.fill(tables, null);
+    Arrays.fill(sizes, 0);
     deadlines.clear();
-    expiringBySlot.clear();
     size = 0;
+    collections = 0;
     keyBytes = 0;
     bytes = 0;
   }
 
+  void clearDatabase(int database) {
+    if (sizes[database] == size) {
+      clear();
+    } else if (sizes[database] > 0) {
+      versions.flush();
+      deadlines.clear(database);
+      IntStream.range(0, Slots.COUNT).forEach(slot -> drop(Key.table(database, slot), entry -> {}));
+    }
+  }
+
   /** Removes the keys of a slot; the caller sees to their versions. */
-  void clear(int slot) {
-    SlotTable table = slots[slot];
-    slots[slot] = null;
-    for (Entry e = table == null ? null : table.first(); e != null; e = table.after(e)) {
-      size--;
-      keyBytes -= e.key.length;
-      bytes -= KEY_OVERHEAD + e.key.length + e.value.length;
-      if (e.deadline != NEVER) {
-        deadlines.remove(new Deadline(e.deadline, e.key));
-        expiringBySlot.add(slot, -1);
-        bytes -= DEADLINE_OVERHEAD;
+  void clear(int database, int slot) {
+    int table = Key.table(database, slot);
+    drop(table, entry -> deadlines.move(table, entry.key, entry.deadline, NEVER));
+  }
+
+  private void drop(int index, Consumer<Entry> each) {
+    SlotTable table = table(index);
+    if (table != null) {
+      tables[index] = null;
+      table.forEach(each.andThen(entry -> count(index, entry, -1)));
+      if (undoLog != null) {
+        undoLog.beforeDrop(table);
       }
     }
   }
 
   /** The earliest deadline of any key, or {@link #NEVER}. */
   long nextDeadline() {
-    return deadlines.isEmpty() ? NEVER : deadlines.first().at();
+    return deadlines.size() == 0 ? NEVER : deadlines.first().at();
   }
 
   /** Removes what expires at this time or before it: the earliest, if it is much; then the next. */
   void expireUntil(long time) {
     long before = hiddenUntil;
     hiddenUntil = time; // so they count as expired
-
     for (int left = MOST_EXPIRED; left > 0 && nextDeadline() <= time; left--) {
       remove(expired.set(deadlines.first().key()));
     }
     hiddenUntil = before;
   }
 
-  /** The table of a slot, for reading; null if the slot is empty. */
-  SlotTable slot(int slot) {
-    return slots[slot];
+  /** A table, for reading; null if it is empty. */
+  SlotTable table(int index) {
+    return index < tables.length ? tables[index] : null;
+  }
+
+  SlotTable table(int database, int slot) {
+    return table(Key.table(database, slot));
   }
 
   /** Holds fast what is there now; the tables in the array change no more. */
   SlotTable[] freeze() {
     epoch++;
-    return slots.clone();
+    return tables.clone();
   }
 
-  SlotTable[] freeze(IntPredicate wanted) {
+  SlotTable[] freeze(IntPredicate slots) {
     SlotTable[] frozen = freeze();
-    Arrays.setAll(frozen, slot -> wanted.test(slot) ? frozen[slot] : null);
+    Arrays.setAll(frozen, table -> slots.test(table % Slots.COUNT) ? frozen[table] : null);
     return frozen;
   }
 
-  private SlotTable forChange(int slot) {
-    SlotTable table = slots[slot];
+  private SlotTable forChange(int index) {
+    if (index >= tables.length) {
+      tables = Arrays.copyOf(tables, (index / Slots.COUNT + 1) * Slots.COUNT);
+    }
+    SlotTable table = tables[index];
     if (table == null) {
       table = new SlotTable(epoch);
-      slots[slot] = table;
+      tables[index] = table;
     } else if (table.epoch() != epoch) {
       table = table.copy(epoch);
-      slots[slot] = table;
+      tables[index] = table;
     }
     return table;
   }
 
-  private void moveDeadline(int slot, Entry entry, long deadline) {
-    if (entry.deadline == deadline) {
-      return;
+  private void moveDeadline(int table, Entry entry, long deadline) {
+    if (entry.deadline != deadline) {
+      deadlines.move(table, entry.key, entry.deadline, deadline);
+      entry.deadline = deadline;
     }
-    if (entry.deadline != NEVER) {
-      deadlines.remove(new Deadline(entry.deadline, entry.key));
-      expiringBySlot.add(slot, -1);
-      bytes -= DEADLINE_OVERHEAD;
-    }
-    if (deadline != NEVER) {
-      deadlines.add(new Deadline(deadline, entry.key));
-      expiringBySlot.add(slot, 1);
-      bytes += DEADLINE_OVERHEAD;
-    }
-    entry.deadline = deadline;
   }
 }

@@ -69,6 +69,10 @@ final class Transaction {
     switch (one.op()) {
       case WATCH, EXEC, EXEC_QUERIES:
         return KvErrors.MALFORMED;
+      case COLLECTION_QUERY, COLLECTION_WRITE:
+        return all.op() != KvOp.EXEC && !one.op().isQuery()
+            ? KvErrors.MALFORMED
+            : StoreKeyspace.run(store, one, time, one.isBulky() ? room : Long.MAX_VALUE);
       default:
         return one.op().isQuery() ? query(room) : command(room);
     }
@@ -89,7 +93,9 @@ final class Transaction {
     }
     if (one.count() > 0 && one.isBulky()) {
       Entry entry = store.find(one.key(key, 0));
-      if (entry != null && Resp.bulkSize(entry.value.length) > room) {
+      if (entry != null
+          && entry.content instanceof byte[] value
+          && Resp.bulkSize(value.length) > room) {
         return KvErrors.REPLY_TOO_LARGE;
       }
     }

@@ -1,5 +1,7 @@
 package dev.troupe.raft.kv;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** A command as a client or a script says it. Argument 0 is its name. */
 public interface Words extends KvCommand.Arguments {
 
@@ -17,6 +19,24 @@ public interface Words extends KvCommand.Arguments {
 
   /** A random number; in a script the same on each member. */
   long random();
+
+  /** True if the commands of revision 5 are served. */
+  @InternalApi
+  default boolean hasTypes() {
+    return false;
+  }
+
+  /** The database that is selected. */
+  @InternalApi
+  default int database() {
+    return 0;
+  }
+
+  /** True if the reply is read as RESP2. */
+  @InternalApi
+  default boolean isResp2() {
+    return false;
+  }
 
   /** A copy of an argument. */
   default byte[] bytes(int argument) {

@@ -1,5 +1,6 @@
 /**
- * The replicated key-value store: a {@link dev.troupe.raft.StateMachine} with the strings of Redis.
+ * The replicated key-value store: a {@link dev.troupe.raft.StateMachine} with the types of Redis.
+ * The packages {@code value} and {@code command} have its collections.
  *
  * <p>Reading order: {@link dev.troupe.raft.kv.KvCommand} (what stands in the log), {@link
  * dev.troupe.raft.kv.KvStateMachine} (where commands arrive), {@code Commands} and {@code Queries}

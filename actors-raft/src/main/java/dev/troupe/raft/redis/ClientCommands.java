@@ -101,8 +101,8 @@ final class ClientCommands {
     }
     if (c.count() == 4 && c.is(2, "type")) {
       return switch (c.excerpt(3).toLowerCase(Locale.ROOT)) {
-        case "normal" -> client -> client.channels.isEmpty();
-        case "pubsub" -> client -> !client.channels.isEmpty();
+        case "normal" -> client -> !client.isSubscribed();
+        case "pubsub" -> ClientState::isSubscribed;
         case "master", "replica", "slave" -> client -> false;
         default -> throw new CommandException("ERR Unknown client type '" + c.excerpt(3) + "'");
       };
@@ -124,13 +124,17 @@ final class ClientCommands {
   /** All fields of Redis 7, in its order, as libraries parse them; 0 for buffers that we lack. */
   private static String line(ClientState client) {
     long now = System.nanoTime();
-    String flags = (client.channels.isEmpty() ? "" : "P") + (client.queued < 0 ? "" : "x");
+    String flags =
+        (client.isSubscribed() ? "P" : "")
+            + (client.blocked ? "b" : "")
+            + (client.queued < 0 ? "" : "x");
     return ("id=" + client.id + " addr=" + client.address + " laddr=" + client.localAddress)
         + (" fd=-1 name=" + client.name)
         + (" age=" + TimeUnit.NANOSECONDS.toSeconds(now - client.openedNanos))
         + (" idle=" + TimeUnit.NANOSECONDS.toSeconds(now - client.activeNanos))
         + (" flags=" + (flags.isEmpty() ? "N" : flags))
-        + (" db=0 sub=" + client.channels.size() + " psub=0 ssub=0 multi=" + client.queued)
+        + (" db=" + client.selection.database() + " sub=" + client.channels.size())
+        + (" psub=" + client.patterns.size() + " ssub=0 multi=" + client.queued)
         + (" qbuf=" + client.inputBytes + " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0")
         + (" obl=0 oll=" + client.outstanding + " omem=" + client.outputBytes)
         + (" tot-mem=" + (client.inputBytes + client.outputBytes))

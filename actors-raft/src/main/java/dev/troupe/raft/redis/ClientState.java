@@ -1,6 +1,7 @@
 package dev.troupe.raft.redis;
 
 import dev.troupe.net.port.ClientLogin;
+import dev.troupe.raft.redis.feed.Topic;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -15,7 +16,8 @@ final class ClientState {
   final long id;
   final String address;
   final String localAddress;
-  final Set<String> channels = new LinkedHashSet<>(0);
+  final Set<Topic> channels = new LinkedHashSet<>(0);
+  final Set<Topic> patterns = new LinkedHashSet<>(0);
   final long openedNanos;
   final ClientLogin login;
   final Selection selection = new Selection();
@@ -26,6 +28,7 @@ final class ClientState {
   boolean askedForNodes; // by the command that is being executed
   boolean behindNodes; // the command before it was CLUSTER NODES
   boolean asking;
+  boolean blocked;
   private boolean repliesOff;
   private boolean skipsNext;
   private boolean silent; // the command that is being executed gets no reply
@@ -56,7 +59,7 @@ final class ClientState {
     protocol = RESP2;
     login.logOut();
     name = "";
-    channels.clear();
+
     askedForMap = false;
     asking = false;
     session = 0;
@@ -94,5 +97,13 @@ final class ClientState {
 
   boolean isResp2() {
     return protocol == RESP2;
+  }
+
+  Set<Topic> topics(boolean ofPatterns) {
+    return ofPatterns ? patterns : channels;
+  }
+
+  boolean isSubscribed() {
+    return !channels.isEmpty() || !patterns.isEmpty();
   }
 }

@@ -2,10 +2,13 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.command.CollectionCommands;
+import dev.troupe.raft.kv.command.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The forms in which COMMAND tells of commands. */
 final class CommandReplies {
@@ -32,9 +35,14 @@ final class CommandReplies {
   /** The keys among the arguments of a command. */
   static byte[] keys(RespCommand c) throws CommandException {
     CommandSpec spec = CommandTable.known(c);
+    Command declared = CollectionCommands.named(spec.name());
+    int[] positions = declared == null ? new int[0] : declared.keys().positions(c);
+    if (positions.length > 0) {
+      return Resp.array(IntStream.of(positions).mapToObj(at -> Resp.bulk(c.bytes(at))).toList());
+    }
     int first = spec.firstKey();
     long last = spec.lastKey() < 0 ? c.count() + spec.lastKey() : spec.lastKey();
-    if (spec.hasFlag("movablekeys")) { // a script says how many it has
+    if (spec.hasFlag("scripting") && spec.hasFlag("movablekeys")) { // a script says how many it has
       first = 3;
       last = 2 + c.integer(2);
     }

@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvSyntax;
+import dev.troupe.raft.kv.command.CollectionCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -90,6 +91,9 @@ record CommandSpec(
     }
     if (hasFlag("scripting")) {
       return "scripting";
+    }
+    if (CollectionCommands.named(name) != null) {
+      return CollectionCommands.named(name).group();
     }
     if (body instanceof OnKeys) {
       return firstKey > 0 ? "string" : "generic";

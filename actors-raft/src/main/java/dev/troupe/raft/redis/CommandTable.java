@@ -5,20 +5,24 @@ import static dev.troupe.raft.redis.CommandSpec.OnConnection;
 import static dev.troupe.raft.redis.CommandSpec.OnKeys;
 
 import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.KvParts;
 import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.Missing;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.command.Blocking;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** All commands, and the way from a decoded command to what it does. */
 final class CommandTable {
 
   private static final List<CommandSpec> ALL = new ArrayList<>();
-  private static final int SIZE = 256; // a power of two, several times the number of commands
+  private static final int SIZE = 1024; // a power of two, several times the number of commands
   private static final int SAME_SLOT_REVISION = 3;
   private static final int STRICT_REVISION = 4;
   private static final CommandSpec[] BY_HASH = new CommandSpec[SIZE];
@@ -52,7 +56,7 @@ final class CommandTable {
   private static void connection() {
     immediate("ping", -1, "PONG", ConnectionCommands::ping);
     immediate("echo", 2, "Returns its argument", ConnectionCommands::echo);
-    local("select", 2, "fast", "Only database 0 exists", ConnectionCommands::select);
+    local("select", 2, "fast", "Chooses a database", ConnectionCommands::select);
     local("quit", -1, "no_auth fast", "Closes", ConnectionCommands::quit);
     local("reset", 1, "no_auth fast", "As just connected", ConnectionCommands::reset);
     local("auth", -2, "no_auth fast", "Says the password", ConnectionCommands::auth);
@@ -60,12 +64,15 @@ final class CommandTable {
     local("client", -2, "fast", "About this connection", ClientCommands::client);
     local("subscribe", -2, "pubsub", "Listens to channels", Subscriptions::subscribe);
     local("unsubscribe", -1, "pubsub", "Listens no more", Subscriptions::unsubscribe);
+    local("psubscribe", -2, "pubsub", "Listens to patterns", Subscriptions::subscribe);
+    local("punsubscribe", -1, "pubsub", "Listens to patterns no more", Subscriptions::unsubscribe);
+    local("pubsub", -2, "pubsub", "The subscribers at this node", Subscriptions::describe);
   }
 
   private static void server() {
     local("command", -1, "loading stale admin", "All commands", ServerCommands::command);
     local("info", -1, "loading stale admin", "About this node", ServerCommands::info);
-    local("config", -2, "admin", "GET, RESETSTAT", ServerCommands::config);
+    local("config", -2, "admin", "GET, SET, RESETSTAT", ConfigCommands::config);
     local("troupe.backup", 3, "noscript troupe", "A page of a backup", BackupCommands::page);
     local("cluster", -2, "fast", "Where the slots are", ClusterCommands::cluster);
     local("asking", 1, "fast", "The next command is not redirected", ClusterCommands::mode);
@@ -129,7 +136,10 @@ final class CommandTable {
   /** Executes or queues a command, or adds the error why not. */
   static void execute(RedisConnection connection, RespCommand command) {
     Transaction transaction = connection.transaction();
-    connection.client().nextCommand();
+    ClientState client = connection.client();
+    client.nextCommand();
+    command.scope(
+        connection.front().hasTypes(), client.selection.database(transaction), client.isResp2());
     CommandSpec spec;
     try {
       spec = admitted(connection, command);
@@ -164,7 +174,7 @@ final class CommandTable {
       throw new CommandException("NOAUTH Authentication required.");
     }
     Subscriptions.admit(connection.client(), spec);
-    connection.client().selection.admit(spec, connection.transaction());
+    connection.client().selection.admit(spec, connection.transaction(), command);
     return spec;
   }
 
@@ -192,7 +202,16 @@ final class CommandTable {
       throws CommandException {
     if (spec.body() instanceof OnKeys onKeys) {
       ClusterCommands.redirect(connection, spec, command);
-      connection.request(encode(connection, spec, onKeys, command));
+      Request request = encode(connection, spec, onKeys, command);
+      Optional<Blocking> blocking =
+          spec.hasFlag("blocking")
+              ? Blocking.of(KvParts.invocation(request.payload).orElseThrow())
+              : Optional.empty();
+      if (blocking.isPresent()) {
+        connection.hubCommands().block(blocking.get());
+      } else {
+        connection.request(request);
+      }
     } else if (spec.body() instanceof Immediate immediate) {
       connection.reply(immediate.reply(command));
     } else {
@@ -208,7 +227,7 @@ final class CommandTable {
     if (front.isFull() && spec.hasFlag("denyoom")) {
       throw front.whyFull();
     }
-    byte[] payload = body.encode(command, front.limits);
+    byte[] payload = Databases.scope(command.database(), body.encode(command, front.limits));
     KvOp op = KvCommand.op(payload);
     front.requireRevision(op, spec.name());
     if (op == KvOp.EVAL && !connection.client().login.mayWrite()) {
@@ -221,6 +240,12 @@ final class CommandTable {
     }
     if (op == KvOp.EVAL && front.revision() >= STRICT_REVISION) {
       KvCommand.addFlag(payload, KvCommand.STRICT);
+    }
+    if (op == KvOp.EVAL && command.hasTypes()) {
+      KvCommand.addFlag(payload, KvCommand.TYPES);
+    }
+    if (op == KvOp.COLLECTION_WRITE && spec.name().equals("publish")) {
+      payload = Subscriptions.withReceivers(front, payload);
     }
     if (op == KvOp.EVAL && front.isFull()) {
       KvCommand.addFlag(payload, KvCommand.STORE_FULL);

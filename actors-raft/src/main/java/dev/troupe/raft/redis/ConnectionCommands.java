@@ -24,7 +24,7 @@ final class ConnectionCommands {
   }
 
   static void select(RedisConnection connection, RespCommand c) throws CommandException {
-    connection.client().selection.select(c, false);
+    connection.client().selection.select(connection, c);
     connection.reply(Resp.OK);
   }
 
@@ -35,6 +35,7 @@ final class ConnectionCommands {
 
   static void reset(RedisConnection connection, RespCommand c) {
     connection.transaction().clear();
+    connection.hubCommands().unsubscribeAll();
     connection.client().reset();
     connection.reply(Resp.simple("RESET"));
   }

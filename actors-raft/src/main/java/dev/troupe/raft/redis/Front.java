@@ -3,6 +3,9 @@ package dev.troupe.raft.redis;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.users.Users;
+import dev.troupe.raft.Call;
+import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.CallOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.CommandException;
@@ -10,14 +13,19 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.redis.feed.Hub;
+import dev.troupe.raft.redis.feed.Loop;
+import dev.troupe.raft.redis.feed.Topics;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -34,6 +42,7 @@ final class Front {
 
   final AtomicLong lastClientId = new AtomicLong();
   final Map<Long, ClientState> connected = new ConcurrentSkipListMap<>();
+  final AtomicInteger blocked = new AtomicInteger();
   final String runId = newRunId();
   final long startedNanos = System.nanoTime();
   volatile Users users;
@@ -50,6 +59,7 @@ final class Front {
   private final Supplier<Optional<RaftStatus>> status;
   private final BooleanSupplier removed;
   private final IntSupplier revision;
+  private volatile Hub hub; // from the first connection on
 
   Front(
       GroupClient group,
@@ -84,6 +94,24 @@ final class Front {
     return clients.computeIfAbsent(loop, its -> new TurnClient(group, its, removed));
   }
 
+  /** The one hub of this server, which works on the loop of the first connection. */
+  synchronized Hub hub(Loop loop) {
+    if (hub == null) {
+      hub = new Hub(new UnlessRemoved(group, removed), loop, this::hasTypes);
+    }
+    return hub;
+  }
+
+  /** For a connection, so the hub exists. */
+  Topics topics() {
+    return hub.topics();
+  }
+
+  /** True once all members have collections, databases and messages. */
+  boolean hasTypes() {
+    return revision() >= KvOp.COLLECTION_WRITE.revision();
+  }
+
   /** Wakes connections of an event loop. */
   LoopWaker waker(EventExecutor loop) {
     return wakers.computeIfAbsent(loop, LoopWaker::new);
@@ -114,7 +142,7 @@ final class Front {
   void requireRevision(KvOp op, String command) throws CommandException {
     if (op.revision() > revision()) {
       throw CommandException.refusal(
-          "ERR '"
+          (op.revision() < KvOp.COLLECTION_WRITE.revision() ? "ERR '" : "UNSUPPORTED '")
               + command
               + "' is served once all members of the group are known to run a version that has it; not executed");
     }
@@ -159,5 +187,21 @@ final class Front {
     byte[] id = new byte[20];
     ThreadLocalRandom.current().nextBytes(id);
     return HexFormat.of().formatHex(id);
+  }
+
+  private record UnlessRemoved(GroupClient client, BooleanSupplier removed) implements GroupClient {
+    @Override
+    public String group() {
+      return client.group();
+    }
+
+    @Override
+    public void submit(List<? extends Call> calls) {
+      if (removed.getAsBoolean()) {
+        calls.forEach(call -> CallOutcomes.fail(call, CallFailure.REMOVED));
+      } else {
+        client.submit(calls);
+      }
+    }
   }
 }

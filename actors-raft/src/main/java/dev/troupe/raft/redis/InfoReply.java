@@ -1,14 +1,13 @@
 package dev.troupe.raft.redis;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.kv.Resp;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
-/** What INFO tells, by sections; the keyspace section needs the group's answer to DBSIZE. */
+/** What INFO tells, by sections; the keyspace section needs the group's counts. */
 final class InfoReply implements Request.Rendering {
 
   /** The version of Redis whose commands and replies were the model. */
@@ -48,20 +47,38 @@ final class InfoReply implements Request.Rendering {
   }
 
   @Override
-  public byte[] render(byte[] dbsize) {
-    String keys = new String(dbsize, 1, dbsize.length - 3, ISO_8859_1);
+  public byte[] render(byte[] counts) {
     String before = sections();
-    return Resp.bulk(before + (before.isEmpty() ? "" : "\r\n") + "# Keyspace\r\n" + database(keys));
+    return counts[0] == '-'
+        ? Resp.bulk(before)
+        : Resp.bulk(
+            before + (before.isEmpty() ? "" : "\r\n") + "# Keyspace\r\n" + databases(counts));
+  }
+
+  /**
+   * Before revision 5 the group answers DBSIZE, and this node's member knows how many keys expire.
+   */
+  private String databases(byte[] counts) {
+    ReplyWalk walk = new ReplyWalk(counts);
+    long first = walk.step();
+    if (counts[0] == ':') {
+      return database(0, first, front.usage.expiring(slots));
+    }
+    StringBuilder lines = new StringBuilder();
+    for (int number = 0; number < first / 2; number++) {
+      lines.append(database(number, walk.step(), walk.step()));
+    }
+    return lines.toString();
   }
 
   /**
    * As Redis has it: no line for an empty database, and 0 for a mean of times to live that was not
-   * reckoned. How many keys expire is what this node's member knows, as with their memory.
+   * reckoned.
    */
-  private String database(String keys) {
-    return keys.equals("0")
+  private static String database(int number, long keys, long expiring) {
+    return keys == 0
         ? ""
-        : "db0:keys=%s,expires=%s,avg_ttl=0\r\n".formatted(keys, front.usage.expiring(slots));
+        : "db%s:keys=%s,expires=%s,avg_ttl=0\r\n".formatted(number, keys, expiring);
   }
 
   @Override

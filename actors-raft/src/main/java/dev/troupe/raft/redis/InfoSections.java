@@ -74,7 +74,8 @@ final class InfoSections {
   private void clients() {
     line("connected_clients", front.sockets.connections());
     line("maxclients", front.settings.maxConnections());
-    zeros("blocked_clients", "tracking_clients");
+    line("blocked_clients", front.blocked);
+    zeros("tracking_clients");
   }
 
   private void memory() {
@@ -112,6 +113,8 @@ final class InfoSections {
     line("evicted_keys", 0);
     line("keyspace_hits", front.usage.hits() - stats.hitsBefore);
     line("keyspace_misses", front.usage.misses() - stats.missesBefore);
+    line("pubsub_channels", front.topics().channels().size());
+    line("pubsub_patterns", front.topics().patterns());
     line("total_error_replies", stats.errors);
     line("troupe_bytes_in_flight", front.budget.used());
   }

@@ -136,6 +136,18 @@ final class Pipeline {
     return waitingSince != NOT_WAITING;
   }
 
+  /** True if a command has failed that the client could not know of when it sent the next. */
+  boolean hasFailed() {
+    return failed;
+  }
+
+  /**
+   * Of the commands that have no reply yet, and of the replies and messages that are not written.
+   */
+  long bytes() {
+    return commandBytes;
+  }
+
   /** The commands that have no reply yet. */
   int outstanding() {
     return batch.size() + owed.size();

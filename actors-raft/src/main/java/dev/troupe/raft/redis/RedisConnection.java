@@ -30,6 +30,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   private ChannelHandlerContext context;
   private ClientState client;
   private Transaction transaction;
+  private HubCommands hubCommands;
   private RespDecoder decoder;
   private LoopWaker waker;
   private Pipeline pipeline;
@@ -62,6 +63,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     client.atSlotsPort = atSlotsPort;
     front.connected.put(client.id, client);
     transaction = new Transaction(front);
+    hubCommands = new HubCommands(this, ctx.executor());
     decoder = new RespDecoder(front.limits, front.settings.maxInlineBytes(), ctx.alloc());
     int largest = front.limits.maxValueBytes();
     waker = front.waker(ctx.executor());
@@ -80,6 +82,10 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     return transaction;
   }
 
+  HubCommands hubCommands() {
+    return hubCommands;
+  }
+
   Front front() {
     return front;
   }
@@ -89,6 +95,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     if (client.wantsReply()) {
       pipeline.add(client.isResp2() ? Resp2.of(resp3) : resp3);
     }
+  }
+
+  /** Adds a message for a subscriber. */
+  void push(byte[] message) {
+    pipeline.add(message);
+    if (pipeline.bytes() > front.settings.maxOutputBytes()) {
+      close("its unread messages are more than troupe.redis.max-output-bytes", true);
+    }
+    wake();
   }
 
   /** Sends the command that is being executed to the group. */
@@ -192,7 +207,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
       do {
         pipeline.dispatch();
         writeReplies();
-        decoded = decode();
+        decoded =
+            (pipeline.outstanding() == 0 && !closing && hubCommands.begin(pipeline.hasFailed()))
+                || decode();
       } while (decoded && !closing);
       writer.flush();
     } finally {
@@ -223,7 +240,11 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     if (closing) {
       return;
     }
-    if (ending && pipeline.outstanding() == 0) {
+    ending |= inputClosed && hubCommands.abandonIfBlocked();
+    if (ending) {
+      hubCommands.stopWaiting();
+    }
+    if (ending && pipeline.outstanding() == 0 && !hubCommands.isBusy()) {
       closing = true;
       closeWhenTaken();
       return;
@@ -233,7 +254,10 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
       waiting = true;
       context.executor().schedule(this::waited, WAIT_MILLIS, TimeUnit.MILLISECONDS);
     }
-    boolean read = takesCommands() && !inputClosed;
+    // Only a read shows that a blocked client is gone.
+    boolean listens =
+        hubCommands.isBusy() && decoder.heldBytes() < front.settings.maxOutstandingBytes();
+    boolean read = (takesCommands() || listens) && !inputClosed;
     if (context.channel().config().isAutoRead() != read) {
       context.channel().config().setAutoRead(read);
     }
@@ -246,6 +270,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
 
   private boolean takesCommands() {
     return !ending
+        && !hubCommands.isBusy()
         && pipeline.hasRoom()
         && context.channel().isWritable()
         && !client.login.isPaused();
@@ -318,7 +343,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   }
 
   /** Closes now; what was written already still leaves if {@code abrupt} is false. */
-  private void close(String why, boolean abrupt) {
+  void close(String why, boolean abrupt) {
     if (closing) {
       return;
     }
@@ -345,6 +370,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     lines.close();
     pipeline.discard();
     transaction.clear();
+    hubCommands.close();
     decoder.close();
     front.budget.add(-accountedInput);
     accountedInput = 0;

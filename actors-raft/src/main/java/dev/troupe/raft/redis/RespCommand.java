@@ -25,6 +25,9 @@ final class RespCommand implements Words {
   private int[] lengths = new int[4];
   private String refusal;
   private boolean refusedWatch;
+  private boolean types;
+  private int database;
+  private boolean resp2;
 
   /** Starts anew; the offsets of arguments count from {@code from}. */
   void reset(ByteBuf in, int from) {
@@ -68,6 +71,28 @@ final class RespCommand implements Words {
   /** True if the command was a WATCH, and is refused: EXEC behind it must not go on. */
   boolean isRefusedWatch() {
     return refusedWatch;
+  }
+
+  /** Says how its connection stands. */
+  void scope(boolean hasTypes, int selected, boolean inResp2) {
+    types = hasTypes;
+    database = selected;
+    resp2 = inResp2;
+  }
+
+  @Override
+  public boolean hasTypes() {
+    return types;
+  }
+
+  @Override
+  public int database() {
+    return database;
+  }
+
+  @Override
+  public boolean isResp2() {
+    return resp2;
   }
 
   /** Drops leading arguments: what follows them is a command of its own. */

@@ -1,16 +1,15 @@
 package dev.troupe.raft.redis;
 
 import dev.troupe.raft.kv.CommandException;
-import dev.troupe.raft.kv.Limits;
+import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.kv.Missing;
 import java.util.Set;
 
 /**
- * Keeps a connection from database 0 once it has asked for another. phpredis and ioredis go on
- * after a refused SELECT, and would read, overwrite or flush the keys of other applications.
+ * A connection's database. After a refused SELECT it has none: phpredis and ioredis go on, and
+ * would read, overwrite or flush the keys of other applications.
  */
 final class Selection {
-
   /** These touch no key. Clients need them to finish connecting, and so to hear the refusal. */
   private static final Set<String> WITHOUT_DATABASE =
       Set.of(
@@ -25,6 +24,8 @@ final class Selection {
           "info",
           "multi",
           "ping",
+          "psubscribe",
+          "punsubscribe",
           "quit",
           "reset",
           "select",
@@ -33,31 +34,65 @@ final class Selection {
           "unwatch");
 
   private boolean refused;
+  private int database;
 
-  /** A queued SELECT 0 lifts no refusal, since its EXEC may never come. */
-  void select(RespCommand c, boolean queued) throws CommandException {
+  /** The database of the open transaction's next command. */
+  private int queued;
+
+  int database() {
+    return database;
+  }
+
+  int database(Transaction transaction) {
+    return transaction.isOpen() ? queued : database;
+  }
+
+  /** A queued SELECT lifts no refusal, since its EXEC may never come. */
+  void select(RedisConnection connection, RespCommand c) throws CommandException {
+    Transaction transaction = connection.transaction();
+    int wanted;
     try {
-      Limits.database(c, 1);
+      wanted = Databases.number(c, 1);
+      if (wanted != 0 && connection.client().isOfCluster()) {
+        throw new CommandException("ERR SELECT is not allowed in cluster mode");
+      }
     } catch (CommandException e) {
       refused = true;
       throw CommandException.refusal(e.getMessage());
     }
-    refused &= queued;
+    if (!transaction.isOpen()) {
+      refused = false;
+      database = wanted;
+    } else if (wanted != queued && transaction.isWatching()) {
+      // The commands behind EXEC are decoded before it is known whether it ran.
+      throw CommandException.refusal(
+          "ERR a transaction that watches keys cannot select another database");
+    }
+    queued = wanted;
+  }
+
+  void onMulti() {
+    queued = database;
+  }
+
+  void onExec() {
+    database = queued;
   }
 
   /** A SELECT was rejected before it ran, as for a missing login. */
   void rejected(RespCommand c) {
-    refused |= c.count() != 2 || !c.is(1, "0");
+    refused |= c.count() != 2 || !c.is(1, Integer.toString(database));
   }
 
   void reset() {
     refused = false;
+    database = 0;
   }
 
-  void admit(CommandSpec spec, Transaction transaction) throws CommandException {
+  void admit(CommandSpec spec, Transaction transaction, RespCommand c) throws CommandException {
     if (refused && !WITHOUT_DATABASE.contains(spec.name())) {
       transaction.refuseWatch(spec.name().equals("watch"));
-      throw Missing.database();
+      throw Missing.database(c);
     }
   }
 }

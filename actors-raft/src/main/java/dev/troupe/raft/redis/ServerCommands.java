@@ -7,16 +7,12 @@ import dev.troupe.raft.kv.Glob;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/** COMMAND, INFO and CONFIG: what tools ask a server about itself. */
+/** COMMAND and INFO: what tools ask a server about itself. */
 final class ServerCommands {
 
   private ServerCommands() {}
@@ -52,8 +48,9 @@ final class ServerCommands {
       connection.reply(info.without());
       return;
     }
-    byte[] dbsize = front.revised(KvCommand.encode(KvOp.DBSIZE));
-    connection.request(Request.of(KvOp.DBSIZE, dbsize, info).within(slots.get()));
+    KvOp op = front.hasTypes() ? KvOp.DATABASES : KvOp.DBSIZE;
+    connection.request(
+        Request.of(op, front.revised(KvCommand.encode(op)), info).within(slots.get()));
   }
 
   /** Those that KEYS would cover. */
@@ -87,7 +84,7 @@ final class ServerCommands {
     throw CommandException.syntax();
   }
 
-  private static Predicate<String> pattern(RespCommand c, int argument) {
+  static Predicate<String> pattern(RespCommand c, int argument) {
     Glob glob = new Glob(c.text(argument).toLowerCase(Locale.ROOT).getBytes(ISO_8859_1));
     return name -> glob.matches(name.getBytes(ISO_8859_1));
   }
@@ -99,43 +96,5 @@ final class ServerCommands {
       throw new CommandException("ERR timeout is negative");
     }
     return Resp.integer(0);
-  }
-
-  static void config(RedisConnection connection, RespCommand c) throws CommandException {
-    Front front = connection.front();
-    if (c.is(1, "resetstat") && c.count() == 2) {
-      connection.requireWriter("config|resetstat");
-      front.stats = new Stats(front.usage);
-      connection.reply(Resp.OK);
-      return;
-    }
-    if (!c.is(1, "get") || c.count() < 3) {
-      throw new CommandException("ERR only CONFIG GET is there; settings are in troupe.redis");
-    }
-    Map<String, Object> left = settings(front, front.portOf(connection.client()));
-    List<byte[]> found = new ArrayList<>();
-    for (int i = 2; i < c.count(); i++) {
-      for (String name : left.keySet().stream().filter(pattern(c, i)).toList()) {
-        found.add(Resp.bulk(name));
-        found.add(Resp.bulk(left.remove(name).toString()));
-      }
-    }
-    connection.reply(Resp.map(found));
-  }
-
-  /** What tools ask for, as it is here: no database file, every write in the log. */
-  private static Map<String, Object> settings(Front front, int port) {
-    Map<String, Object> all = new LinkedHashMap<>();
-    all.put("save", "");
-    all.put("appendonly", "yes");
-    all.put("databases", 1);
-    all.put("appendfsync", "always");
-    all.put("maxmemory", front.maxBytes());
-    all.put("maxmemory-policy", "noeviction");
-    all.put("maxclients", front.settings.maxConnections());
-    all.put("proto-max-bulk-len", front.limits.maxValueBytes());
-    all.put("port", port);
-    all.put("timeout", 0);
-    return all;
   }
 }

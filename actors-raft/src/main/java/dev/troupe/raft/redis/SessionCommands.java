@@ -81,9 +81,11 @@ final class SessionCommands {
   private static Request request(RedisConnection connection, CommandSpec spec, RespCommand c)
       throws CommandException {
     if (spec.name().equals("exec")) {
-      return connection.transaction().exec(connection.client().isResp2());
+      return TransactionCommands.end(connection);
     }
-    if (spec.body() instanceof OnKeys onKeys && !spec.looksAtAllKeys()) {
+    if (spec.body() instanceof OnKeys onKeys
+        && !spec.looksAtAllKeys()
+        && !spec.hasFlag("blocking")) {
       return CommandTable.encode(connection, spec, onKeys, c);
     }
     throw new CommandException(

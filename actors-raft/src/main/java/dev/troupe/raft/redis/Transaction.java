@@ -1,6 +1,7 @@
 package dev.troupe.raft.redis;
 
 import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvWatch;
@@ -46,6 +47,10 @@ final class Transaction {
   /** How many commands are queued; -1 outside of a transaction. */
   int queued() {
     return open ? known.size() : -1;
+  }
+
+  boolean isWatching() {
+    return watches > 0;
   }
 
   void begin() {
@@ -124,7 +129,7 @@ final class Transaction {
     Limits.keys(c, front.limits);
     Map<ByteBuffer, byte[]> fresh = new LinkedHashMap<>();
     for (int i = 1; i < c.count(); i++) {
-      byte[] key = c.bytes(i);
+      byte[] key = Databases.qualify(c.database(), c.bytes(i));
       if (!watched.containsKey(ByteBuffer.wrap(key))) {
         fresh.put(ByteBuffer.wrap(key), key);
       }

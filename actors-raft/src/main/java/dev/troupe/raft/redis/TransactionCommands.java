@@ -26,11 +26,19 @@ final class TransactionCommands {
       return;
     }
     connection.transaction().begin();
+    connection.client().selection.onMulti();
     connection.reply(Resp.OK);
   }
 
   static void exec(RedisConnection connection, RespCommand c) throws CommandException {
-    connection.request(connection.transaction().exec(connection.client().isResp2()));
+    connection.request(end(connection));
+  }
+
+  /** Ends the transaction, and returns it as one request. */
+  static Request end(RedisConnection connection) throws CommandException {
+    Request request = connection.transaction().exec(connection.client().isResp2());
+    connection.client().selection.onExec();
+    return request;
   }
 
   static void discard(RedisConnection connection, RespCommand c) throws CommandException {
@@ -94,7 +102,7 @@ final class TransactionCommands {
       } else if (spec.name().equals("cluster") && !SlotCommands.handles(c)) {
         transaction.queue(ClusterCommands.answer(connection, c));
       } else if (spec.name().equals("select")) {
-        connection.client().selection.select(c, true);
+        connection.client().selection.select(connection, c);
         transaction.queue(Resp.OK);
       } else if (spec.name().equals("unwatch")) {
         transaction.queue(Resp.OK); // EXEC ends all watching anyway

@@ -5,7 +5,7 @@
  * RedisConnection} (one socket), {@code RespDecoder} (bytes to commands), {@code CommandTable}
  * (what there is), {@code Pipeline} (the order of one connection's commands, and what a failure
  * does to those behind it), {@code Failures} (what clients are told), {@code SessionCommands}
- * (exactly once), {@code Transaction} (MULTI).
+ * (exactly once), {@code Transaction} (MULTI), {@code HubCommands} (blocking and subscribing).
  *
  * <p>A connection belongs to one event loop. Calls are answered on the thread of the group's
  * client, which only stores the outcome and wakes the loop.

@@ -2,6 +2,7 @@ package dev.troupe.raft.script;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The work that scripts may still do. It is counted, not timed, so all replicas stop a script at
@@ -10,6 +11,8 @@ import java.util.Map;
 public final class Budget {
   static final long STEPS = 1_000_000;
   static final long BYTES = 16 << 20;
+  private static final long WIDE_STEPS = 10_000_000;
+  private static final long WIDE_BYTES = 64 << 20;
 
   /** Bounds every recursion, so that a script never reaches the end of the thread's stack. */
   static final int DEPTH = 200;
@@ -28,26 +31,52 @@ public final class Budget {
   /** The scripts whose compilation is paid for, by their source. */
   final Map<String, Script> compiled = new HashMap<>();
 
+  private final long mostSteps;
+  private final long mostBytes;
+  private int exceeded;
   private long steps;
   private long bytes;
 
   /** A full budget, for one thread. */
-  public Budget() {}
+  public Budget() {
+    this(STEPS, BYTES);
+  }
+
+  private Budget(long mostSteps, long mostBytes) {
+    this.mostSteps = mostSteps;
+    this.mostBytes = mostBytes;
+  }
+
+  /** The budget from revision 5 on, with which a queue's script can clean thousands of jobs. */
+  @InternalApi
+  public static Budget wide() {
+    return new Budget(WIDE_STEPS, WIDE_BYTES);
+  }
+
+  /** How many scripts a limit has ended. */
+  @InternalApi
+  public int exceeded() {
+    return exceeded;
+  }
+
+  void noteExceeded() {
+    exceeded++;
+  }
 
   /** The steps that were taken so far. */
   long stepsTaken() {
-    return Math.min(steps, STEPS);
+    return Math.min(steps, mostSteps);
   }
 
   void steps(long count) {
     steps += count;
-    if (steps > STEPS) throw new Exceeded(STEPS + " steps");
+    if (steps > mostSteps) throw new Exceeded(mostSteps + " steps");
   }
 
   /** Pays for memory. Garbage is not given back: collectors differ between replicas. */
   void allocate(long count) {
     bytes += count;
-    if (bytes > BYTES) throw new Exceeded(BYTES + " bytes of memory");
+    if (bytes > mostBytes) throw new Exceeded(mostBytes + " bytes of memory");
     steps(count / BYTES_PER_STEP);
   }
 

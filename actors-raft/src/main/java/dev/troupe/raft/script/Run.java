@@ -51,6 +51,7 @@ final class Run {
         return failure(script, message(caught(e, 0)));
       }
     } catch (Budget.Exceeded e) {
+      budget.noteExceeded();
       return failure(script, "ERR " + e.getMessage());
     } catch (RedisLibrary.CommandFailure e) {
       throw e.failure;

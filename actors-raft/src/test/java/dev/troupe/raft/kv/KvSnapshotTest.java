@@ -127,10 +127,10 @@ class KvSnapshotTest {
     ChunkOutput chunks = new ChunkOutput(bytes);
     java.io.DataOutputStream data = new java.io.DataOutputStream(chunks);
     data.writeInt(0x54524b56);
-    data.writeInt(5);
+    data.writeInt(7);
     chunks.finish();
     assertThatThrownBy(() -> Kv.restored(bytes.toByteArray()))
-        .hasMessageContaining("version 5, this node reads up to 4");
+        .hasMessageContaining("version 7, this node reads up to 6");
   }
 
   /** Written when there was no WATCH; what was never watched is written so to this day. */

@@ -78,7 +78,7 @@ class StoreTest {
     SortedMap<String, String> content = new TreeMap<>();
     for (SlotTable table : slots) {
       for (Entry e = table == null ? null : table.first(); e != null; e = table.after(e)) {
-        String value = new String(e.value, StandardCharsets.UTF_8);
+        String value = new String(e.value(), StandardCharsets.UTF_8);
         content.put(
             new String(e.key, StandardCharsets.UTF_8), value + " " + e.deadline + " " + e.version);
       }

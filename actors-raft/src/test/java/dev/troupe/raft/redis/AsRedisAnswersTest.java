@@ -39,7 +39,7 @@ class AsRedisAnswersTest {
         "SET a 1 PX 9223372036854775000;GET a | -ERR invalid expire time in 'set' command;nil",
         "SET a 1 PXAT 2000600;EXPIRETIME a;TIME | +OK;:2001;[1000, 0]",
         "INCRBY n 005 | -ERR value is not an integer or out of range",
-        "CONFIG GET d?tabases data* | [databases, 1]",
+        "CONFIG GET d?tabases data* | [databases, 16]",
         "COMMAND LIST FILTERBY PATTERN REN* | [rename, renamenx]",
         "COMMAND GETKEYS EVAL s 1 k v | [k]",
         "CLUSTER NODES | -ERR This instance has cluster support disabled",

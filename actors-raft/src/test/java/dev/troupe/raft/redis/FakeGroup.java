@@ -5,6 +5,7 @@ import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.CallOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.SessionOpened;
+import dev.troupe.raft.kv.FeedPage;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +57,7 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
   private final Map<String, Session> sessions = new HashMap<>();
   private final Deque<Call> waiting = new ArrayDeque<>();
   private final List<Call> lateReads = new ArrayList<>();
+  private final List<Call> heldBack = new ArrayList<>();
   private final List<Integer> batches = new ArrayList<>();
   private final List<Call.Kind> kinds = new ArrayList<>();
   private final AtomicLong time = new AtomicLong(1_000_000);
@@ -107,7 +109,11 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
   }
 
   void advance(long millis) {
-    await(() -> machine.advanceTime(time.addAndGet(millis)));
+    await(
+        () -> {
+          machine.advanceTime(time.addAndGet(millis));
+          run();
+        });
   }
 
   /** From here on the sizes of batches and the kinds of calls are recorded. */
@@ -167,9 +173,16 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
       }
     }
     answerLateReads();
+    List<Call> held = List.copyOf(heldBack);
+    heldBack.clear();
+    held.forEach(call -> execute(call, null));
   }
 
   private void execute(Call call, CallFailure fault) {
+    if (fault == null && machine.holdsBack(call.payload(), null, time.get())) {
+      heldBack.add(call);
+      return;
+    }
     if (call.kind() == Call.Kind.READ && fault == null && lateness != null) {
       lateReads.add(call);
       return;
@@ -186,7 +199,10 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
 
   private Object outcome(Call call) {
     return switch (call.kind()) {
-      case READ -> machine.query(call.payload());
+      case READ ->
+          FeedPage.isQuery(call.payload())
+              ? machine.query(call.payload(), time.get())
+              : machine.query(call.payload());
       case OPEN_SESSION -> open(call);
       case WRITE -> write(call);
     };

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks that a client which goes on after an error does no harm. */
 class OverlookedRefusalsTest {
   private static final String FLUSH_ELSEWHERE =
-      "redis.pcall('select',1)return(redis.call('flushdb'))";
+      "redis.pcall('select',16)return(redis.call('flushdb'))";
 
   private static Redis redis;
 
@@ -32,21 +32,21 @@ class OverlookedRefusalsTest {
       delimiter = '>',
       quoteCharacter = '"',
       value = {
-        "SELECT 1; FLUSHDB; FLUSHALL; GET k; KEYS *; SCAN 0; DBSIZE"
+        "SELECT 16; FLUSHDB; FLUSHALL; GET k; KEYS *; SCAN 0; DBSIZE"
             + " > -ERR -NODB -NODB -NODB -NODB -NODB -NODB",
         "SELECT cache; DEL k; EVAL return(1) 0; TROUPE.SESSION s > -ERR -NODB -NODB -NODB",
         "SELECT; DEL k > -ERR -NODB",
-        "SELECT 1; PING; INFO server; CLIENT SETNAME a; DEL k > -ERR +PONG # +OK -NODB",
-        "SELECT 1; SELECT 0; GET k > -ERR +OK kept",
-        "SELECT 1; RESET; GET k > -ERR +RESET kept",
-        "SELECT 1; MULTI; DEL k; EXEC > -ERR +OK -NODB -EXECABORT",
-        "MULTI; DEL k; SELECT 1; EXEC; DEL k > +OK +QUEUED -ERR -EXECABORT -NODB",
-        "SELECT 1; MULTI; SELECT 0; DISCARD; DEL k > -ERR +OK +QUEUED +OK -NODB",
-        "SELECT 1; WATCH k; SELECT 0; MULTI; DEL k; EXEC > -ERR -NODB +OK +OK +QUEUED -EXECABORT",
+        "SELECT 16; PING; INFO server; CLIENT SETNAME a; DEL k > -ERR +PONG # +OK -NODB",
+        "SELECT 16; SELECT 0; GET k > -ERR +OK kept",
+        "SELECT 16; RESET; GET k > -ERR +RESET kept",
+        "SELECT 16; MULTI; DEL k; EXEC > -ERR +OK -NODB -EXECABORT",
+        "MULTI; DEL k; SELECT 16; EXEC; DEL k > +OK +QUEUED -ERR -EXECABORT -NODB",
+        "SELECT 16; MULTI; SELECT 0; DISCARD; DEL k > -ERR +OK +QUEUED +OK -NODB",
+        "SELECT 16; WATCH k; SELECT 0; MULTI; DEL k; EXEC > -ERR -NODB +OK +OK +QUEUED -EXECABORT",
         "EVAL " + FLUSH_ELSEWHERE + " 0; GET k > -NODB kept",
-        "EVAL redis.pcall('select',1)redis.call('select',0)return(redis.call('get','k')) 0 > kept",
-        "MOVE k 1; COPY k c DB 1; SWAPDB 0 1; EXISTS c > -ERR -ERR -UNSUPPORTED :0",
-        "RPUSH q a; EVAL redis.call('rpush','q','a') 0; NONE > -UNSUPPORTED -UNSUPPORTED -ERR",
+        "EVAL redis.pcall('select',16)redis.call('select',0)return(redis.call('get','k')) 0 > kept",
+        "MOVE k 16; COPY k c DB 16; SWAPDB 0 1; EXISTS c > -ERR -ERR -UNSUPPORTED :0",
+        "PFADD q a; EVAL redis.call('pfadd','q','a') 0; NONE > -UNSUPPORTED -UNSUPPORTED -ERR",
         "CLIENT REPLY OFF; SET n 1; NONE; INCR n; CLIENT REPLY ON; GET n > +OK 2",
         "CLIENT REPLY SKIP; SET n 5; INCR n; CLIENT REPLY SOME > :6 -ERR",
         "CLIENT REPLY OFF; CLIENT REPLY SKIP; PING; PING; RESET; PING > +RESET +PONG",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.kv.KvCommand;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +57,7 @@ class ScriptCommandsTest {
   void shortCommandsCannotTakeAllMemoryOrTime() {
     assertThat(ask("EVAL", "for i=1,99 do redis.call('setrange',i,1000000,'x') end", "0"))
         .contains("may add at most");
+    ask("SETRANGE", "1", "1000000", "x");
     assertThat(ask("EVAL", "for i=1,999 do redis.call('append',1,'x') end", "0"))
         .contains("limit of work");
     assertThat(ask("EVAL", "return redis.call('eval','return 1',0)", "0")).contains("not allowed");
@@ -65,9 +67,10 @@ class ScriptCommandsTest {
   void aTransactionCannotCompileWithoutLimit() {
     String costly = "return a" + " or a".repeat(2000);
     client.ask("MULTI");
-    ask("SCRIPT", "LOAD", costly);
-    ask("SCRIPT", "LOAD", costly + " ");
-    assertThat(client.ask("EXEC")).containsOnlyOnce("exceeded the limit");
+    IntStream.range(0, 20).forEach(i -> ask("SCRIPT", "LOAD", costly + " ".repeat(i)));
+    assertThat(client.ask("EXEC"))
+        .doesNotStartWith("[-")
+        .endsWith("exceeded the limit of 10000000 steps]");
   }
 
   @Test

@@ -30,7 +30,7 @@ public record FormerFile(Path file, long count, String things) {
 
   public static FormerFile ofStore(Path file) {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      return new FormerFile(file, BackupFile.read(in, item -> {}).keys(), "keys");
+      return new FormerFile(file, BackupFile.readParts(in, part -> {}).keys(), "keys");
     } catch (IOException noBackup) {
       return new FormerFile(file, 0, "keys");
     }

@@ -1,6 +1,5 @@
 package dev.troupe.app.backup;
 
-import static dev.troupe.app.kv.StoreConnection.bytes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
@@ -9,12 +8,9 @@ import dev.troupe.app.Screen;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.raft.kv.BackupFile;
 import dev.troupe.raft.kv.BackupFile.Header;
-import dev.troupe.raft.kv.BackupFile.Item;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -25,20 +21,16 @@ import org.apache.pekko.annotation.InternalApi;
  */
 public final class Restore {
 
-  // Of one log entry; well within the limits of a transaction as delivered.
-  private static final int BATCH_KEYS = 1_000;
-  private static final int BATCH_BYTES = 256 << 10;
-
   private static final Pattern MAX_BYTES = Pattern.compile("(?m)^maxmemory:([1-9][0-9]*)");
   private static final Pattern CAPACITY = Pattern.compile("(?m)^troupe_capacity:([1-9][0-9]*)");
+
+  private static final Pattern KEYS = Pattern.compile("(?m)^db[1-9][0-9]*:keys=([0-9]+)");
 
   private final FileChannel file;
   private final Screen screen;
   private final Header header;
-  private final List<Item> batch = new ArrayList<>();
+
   private long neededBytes;
-  private long batchBytes;
-  private long written;
 
   /**
    * Reads the whole backup once.
@@ -49,7 +41,8 @@ public final class Restore {
     this.file = file;
     this.screen = screen;
     long now = System.currentTimeMillis();
-    this.header = read(item -> neededBytes += item.deadline() > now ? item.storedBytes() : 0);
+    this.header =
+        read(part -> neededBytes += part.item().deadline() > now ? part.storedBytes() : 0);
   }
 
   /** What the backup holds. */
@@ -60,14 +53,15 @@ public final class Restore {
   /** Writes all keys; the store itself drops those whose deadline has passed. */
   public void into(StoreClient store) {
     requireFit(store);
+    RestoreBatch batch = new RestoreBatch(store, keys -> Backup.show(screen, keys, header));
     try {
-      read(item -> add(item, store));
-      flush(store);
+      read(batch::add);
+      batch.flush();
     } catch (CommandFailure | IOException e) {
       throw new CommandFailure(
           e instanceof CommandFailure failure ? failure.exitCode() : ExitCode.FAILED,
           "%s%nThe restore ended after %s of %s keys. Empty the store (FLUSHALL) before the next one."
-              .formatted(e.getMessage(), written, header.keys()),
+              .formatted(e.getMessage(), batch.written(), header.keys()),
           e);
     } finally {
       screen.clear();
@@ -83,12 +77,19 @@ public final class Restore {
     requireRoom(store);
   }
 
-  private Header read(Consumer<Item> consumer) throws IOException {
-    return BackupFile.read(Channels.newInputStream(file.position(0)), consumer);
+  private Header read(Consumer<BackupFile.Part> consumer) throws IOException {
+    return BackupFile.readParts(Channels.newInputStream(file.position(0)), consumer);
   }
 
   private static void requireEmpty(StoreClient store) {
     long keys = (Long) store.read("DBSIZE");
+    String databases = new String((byte[]) store.read("INFO", "keyspace"), UTF_8);
+    if (!databases.contains("# Keyspace")) {
+      throw new CommandFailure(
+          ExitCode.DEGRADED, "the store could not tell whether it is empty; nothing was written");
+    }
+    keys +=
+        KEYS.matcher(databases).results().mapToLong(found -> Long.parseLong(found.group(1))).sum();
     if (keys > 0) {
       throw new CommandFailure(
           ExitCode.FAILED,
@@ -115,42 +116,5 @@ public final class Restore {
 
   private static Optional<Long> figure(Pattern line, String info) {
     return line.matcher(info).results().findFirst().map(found -> Long.valueOf(found.group(1)));
-  }
-
-  private void add(Item item, StoreClient store) {
-    if (batch.size() == BATCH_KEYS || batchBytes + item.storedBytes() > BATCH_BYTES) {
-      flush(store);
-    }
-    batch.add(item);
-    batchBytes += item.storedBytes();
-  }
-
-  private void flush(StoreClient store) {
-    if (!batch.isEmpty()) {
-      store.writeAll(commands());
-      written += batch.size();
-      batch.clear();
-      batchBytes = 0;
-      Backup.show(screen, written, header);
-    }
-  }
-
-  private List<byte[][]> commands() {
-    List<byte[][]> commands = new ArrayList<>();
-    List<byte[]> mset = new ArrayList<>(List.of(bytes("MSET")));
-    for (Item item : batch) {
-      if (item.expires()) {
-        byte[] deadline = bytes(Long.toString(item.deadline()));
-        commands.add(
-            new byte[][] {bytes("SET"), item.key(), item.value(), bytes("PXAT"), deadline});
-      } else {
-        mset.add(item.key());
-        mset.add(item.value());
-      }
-    }
-    if (mset.size() > 1) {
-      commands.add(mset.toArray(byte[][]::new));
-    }
-    return commands;
   }
 }

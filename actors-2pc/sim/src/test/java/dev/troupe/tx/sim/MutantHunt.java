@@ -2,6 +2,7 @@ package dev.troupe.tx.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.shards.QueueSimulationTest;
 import dev.troupe.testkit.mutant.MutantList;
 import dev.troupe.testkit.mutant.Probe;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ class MutantHunt {
   public static void main(String[] args) {
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim tx", seed, TxSimulationTest.SIMULATION::run);
+      Probe.simulate("QueueSimulationTest", seed, QueueSimulationTest::run);
     }
     Probe.tests("dev.troupe.tx", ".*SimulationTest");
     Probe.survived();

@@ -1,0 +1,91 @@
+package dev.troupe.raft.kv;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The numbered databases. A key of another database than 0 has a mark and that number before its
+ * name, in commands and in the store alike. So locks, versions and deadlines need not know of
+ * databases, and the keys of earlier releases are those of database 0.
+ */
+@InternalApi
+public final class Databases {
+  public static final int COUNT = 16;
+
+  /** No text, and no brace, which would begin a hash tag. */
+  private static final byte[] MARK = HexFormat.of().parseHex("fff5c1db9e07a4e3");
+
+  /** The bits of a command about all keys that hold its database. */
+  static final int FLAG_BITS = COUNT - 1;
+
+  private Databases() {}
+
+  /** The database of a key as the store has it. */
+  public static int of(byte[] key) {
+    return of(key, 0, key.length);
+  }
+
+  static int of(byte[] bytes, int offset, int length) {
+    return length > MARK.length
+            && bytes[offset] == MARK[0]
+            && Arrays.equals(bytes, offset, offset + MARK.length, MARK, 0, MARK.length)
+        ? bytes[offset + MARK.length] & FLAG_BITS
+        : 0;
+  }
+
+  /** A key as its clients know it. */
+  public static byte[] name(byte[] key) {
+    return of(key) == 0 ? key : Arrays.copyOfRange(key, MARK.length + 1, key.length);
+  }
+
+  /** A key as the store has it. */
+  public static byte[] qualify(int database, byte[] name) {
+    return database == 0
+        ? name
+        : ByteBuffer.allocate(MARK.length + 1 + name.length)
+            .put(MARK)
+            .put((byte) database)
+            .put(name)
+            .array();
+  }
+
+  /** The same command for a client that has selected a database. */
+  public static byte[] scope(int database, byte[] command) {
+    KvReader ask = database == 0 ? null : new KvReader();
+    if (ask == null || !ask.read(command)) {
+      return command;
+    }
+    KvOp op = ask.op();
+    if ((op == KvOp.RENAME || op == KvOp.COPY) && ask.has(KvCommand.ACROSS)) {
+      return command;
+    }
+    byte[][] arguments = ask.arguments().toArray(byte[][]::new);
+    for (int at : KeyPositions.of(ask)) {
+      arguments[at] = qualify(database, arguments[at]);
+    }
+    int flags =
+        command[1]
+            | switch (op) {
+              case SCAN, KEYS, DBSIZE, RANDOMKEY, FLUSH -> database;
+              default -> 0;
+            };
+    return KvCommand.encode(
+        op, flags, ask.number(), op == KvOp.EVAL ? database : ask.second(), arguments);
+  }
+
+  /** The one database that a {@link KvOp#FLUSH} empties; negative if it empties all. */
+  public static int flushedBy(byte[] flush) {
+    return (flush[1] & KvCommand.ONE_DATABASE) == 0 ? -1 : flush[1] & FLAG_BITS;
+  }
+
+  /** Reads the number of a database. */
+  public static int number(Words c, int argument) throws CommandException {
+    long number = c.integer(argument);
+    if (number < 0 || number >= (c.hasTypes() ? COUNT : 1)) {
+      throw new CommandException("ERR DB index is out of range");
+    }
+    return (int) number;
+  }
+}

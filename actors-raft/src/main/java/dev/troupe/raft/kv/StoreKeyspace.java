@@ -1,0 +1,52 @@
+package dev.troupe.raft.kv;
+
+import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.command.Effort;
+import dev.troupe.raft.kv.command.Invocation;
+import dev.troupe.raft.kv.command.Keyspace;
+
+/** Runs the commands on collections on a store. */
+record StoreKeyspace(Store store, long time, boolean countsHits) implements Keyspace {
+  /** {@code room} bounds the reply, beside the command's own limit. */
+  static byte[] run(Store store, KvReader ask, long time, long room) {
+    Invocation command = ask.invocation();
+    try {
+      return command == null
+          ? KvErrors.MALFORMED
+          : command.run(new StoreKeyspace(store, time, ask.op().isQuery()), room);
+    } catch (CommandException e) {
+      return Resp.error(e.getMessage());
+    }
+  }
+
+  @Override
+  public Object get(byte[] name) {
+    Entry entry = store.find(new Key().set(name));
+    if (countsHits) {
+      store.counts().hits += entry == null ? 0 : 1;
+      store.counts().misses += entry == null ? 1 : 0;
+    }
+    return entry == null ? null : entry.content;
+  }
+
+  @Override
+  public void set(byte[] name, Object value, boolean keepsDeadline) {
+    Key key = new Key().set(name);
+    if (value == null) {
+      store.delete(key);
+    } else {
+      Entry old = keepsDeadline ? store.find(key) : null;
+      store.put(key, value, old == null ? Store.NEVER : old.deadline);
+    }
+  }
+
+  @Override
+  public void publish(byte[] channel, byte[] message) {
+    store.feed().add(new FeedEvent(channel, message));
+  }
+
+  @Override
+  public Effort effort() {
+    return store.effort();
+  }
+}

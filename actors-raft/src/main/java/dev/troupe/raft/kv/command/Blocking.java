@@ -1,0 +1,154 @@
+package dev.troupe.raft.kv.command;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.Databases;
+import dev.troupe.raft.kv.ReplyWalk;
+import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.value.ValueType;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A blocking command, for the node that waits. It tells from plain reads whether an attempt is
+ * worth a log entry. For one thread.
+ */
+@InternalApi
+public final class Blocking {
+  private final long timeoutMillis;
+  private final boolean lowEnd;
+  private final List<byte[]> keys;
+  private Invocation command;
+
+  private Blocking(Invocation command, long timeoutMillis, boolean lowEnd) {
+    this.command = command;
+    this.timeoutMillis = timeoutMillis;
+    this.lowEnd = lowEnd;
+    this.keys =
+        command.command().has(Command.Trait.MOVES) ? command.keys().subList(0, 1) : command.keys();
+  }
+
+  /** Empty if the command does not wait. Throws if its words are wrong. */
+  public static Optional<Blocking> of(Invocation command) throws CommandException {
+    WordList c = new WordList(command.words());
+    Command declared = command.command();
+    if (!declared.writes()) {
+      long block = StreamQueries.ReadOptions.of(c).blockMillis();
+      return block < 0 ? Optional.empty() : Optional.of(new Blocking(command, block, true));
+    } else if (declared.keys().countAt() > 0) {
+      MultiPop pop =
+          declared.group().equals("list")
+              ? MultiPop.of(c, 2, "left", "right")
+              : MultiPop.of(c, 2, "min", "max");
+      return Optional.of(new Blocking(command, c.timeout(1), pop.lowEnd()));
+    }
+    boolean lowEnd =
+        declared.has(Command.Trait.MOVES)
+            ? ListPops.Ends.of(c).fromLeft()
+            : declared.name().equals("blpop");
+    return Optional.of(new Blocking(command, c.timeout(c.count() - 1), lowEnd));
+  }
+
+  /** 0 is for ever. */
+  public long timeoutMillis() {
+    return timeoutMillis;
+  }
+
+  /** The keys whose elements it waits for. */
+  public List<byte[]> keys() {
+    return keys;
+  }
+
+  /** The type for which it waits. */
+  public ValueType type() {
+    return !consumes() ? ValueType.STREAM : isOfLists() ? ValueType.LIST : ValueType.ZSET;
+  }
+
+  /** False for XREAD, whose entries stay for other readers. */
+  public boolean consumes() {
+    return command.command().writes();
+  }
+
+  /** The command that answers at once, with null if there is nothing. */
+  public byte[] attempt() {
+    return command.encode();
+  }
+
+  /** The reply when its time is over. */
+  public byte[] nothing() {
+    return Execution.nullArray(command.resp2());
+  }
+
+  /** The query for one of its keys. */
+  public byte[] probe(int key) {
+    return (consumes()
+            ? command.sibling(isOfLists() ? "llen" : "zcard", keys.get(key))
+            : command.sibling(
+                "xrevrange", keys.get(key), ascii("+"), ascii("-"), ascii("count"), ascii("1")))
+        .encode();
+  }
+
+  /**
+   * How many waiters a key can serve, by the reply to its probe; negative if an attempt would get
+   * an error. The first probe of a stream settles what {@code $} means.
+   */
+  public long available(int key, byte[] reply) {
+    if (reply[0] == '-') {
+      return -1;
+    }
+    if (consumes()) {
+      return new ReplyWalk(reply).step();
+    }
+    List<byte[]> newest = ReplyWalk.elements(reply);
+    byte[] last =
+        newest.isEmpty() ? ascii("0-0") : ReplyWalk.text(ReplyWalk.elements(newest.get(0)).get(0));
+    List<byte[]> words = new ArrayList<>(command.words());
+    int idAt = words.size() - keys.size() + key;
+    String wanted = new String(words.get(idAt), ISO_8859_1);
+    if (wanted.equals("+") && !newest.isEmpty()) {
+      return Long.MAX_VALUE;
+    } else if (wanted.equals("$") || wanted.equals("+")) {
+      words.set(idAt, last);
+      command = command.withWords(words);
+      return 0;
+    }
+    try {
+      return StreamIds.parse(new String(last, ISO_8859_1), 0).compareTo(StreamIds.parse(wanted, 0))
+              > 0
+          ? Long.MAX_VALUE
+          : 0;
+    } catch (CommandException noId) {
+      return -1;
+    }
+  }
+
+  /** The command that puts back what a reply has taken, for a client that is gone. */
+  public Optional<byte[]> giveBack(byte[] reply) {
+    if (!command.command().has(Command.Trait.FIRST_KEY) || reply[0] != '*' || Resp.isNull(reply)) {
+      return Optional.empty();
+    }
+    List<byte[]> words = ReplyWalk.texts(reply);
+    byte[] key = Databases.qualify(Databases.of(keys.get(0)), words.remove(0));
+    // The last item goes back first, and a score before its member.
+    Collections.reverse(words);
+    words.add(0, key);
+    if (isOfLists()) {
+      return Optional.of(
+          command.sibling(lowEnd ? "lpush" : "rpush", words.toArray(byte[][]::new)).encode());
+    }
+    words.add(1, ascii("nx"));
+    return Optional.of(command.sibling("zadd", words.toArray(byte[][]::new)).encode());
+  }
+
+  private boolean isOfLists() {
+    return command.command().group().equals("list");
+  }
+
+  private static byte[] ascii(String word) {
+    return word.getBytes(ISO_8859_1);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.troupe.raft.kv.command;
+
+import dev.troupe.raft.kv.CommandException;
+import java.util.List;
+import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The declaration of one command.
+ *
+ * @param arity its words with the name; negative for "at least"
+ * @param flags those of Redis' COMMAND INFO, of which {@code write} also demands the right to write
+ * @param traits for the store alone
+ */
+@InternalApi
+public record Command(
+    String name,
+    int arity,
+    List<String> flags,
+    Set<Trait> traits,
+    KeySpec keys,
+    String group,
+    String summary,
+    Action action) {
+  /** Properties for which Redis has no flag. */
+  public enum Trait {
+    /** Its reply may be as large as values are. */
+    BULKY,
+    /** It needs a seed. */
+    RANDOM,
+    /** It takes from the first of its keys that has elements. */
+    FIRST_KEY,
+    /** It takes an element from its first key, and adds it to the second. */
+    MOVES
+  }
+
+  /** Makes the reply, in RESP3. If it throws, the command has no effect. */
+  public interface Action {
+    byte[] run(Execution c) throws CommandException;
+  }
+
+  public boolean writes() {
+    return flags.contains("write");
+  }
+
+  public boolean has(Trait trait) {
+    return traits.contains(trait);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.troupe.raft.kv.command;
+
+import dev.troupe.raft.kv.CommandException;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Bounds the work of one log entry on collections, so that no command holds up its group for an
+ * election timeout. It counts and does not time, because all members must refuse the same commands.
+ */
+@InternalApi
+public final class Effort {
+  /** The unit is a look at one element, which takes up to about 30 ns. */
+  private static final long MOST = 6_000_000;
+
+  static final int LOOKUP = 15;
+  static final int CHANGE = 30;
+
+  private long spent;
+
+  public void reset() {
+    spent = 0;
+  }
+
+  /** Counts work that is about to be done. Refused work is not counted. */
+  public void charge(long units) throws CommandException {
+    if (units < 0 || units > MOST - spent) {
+      throw CommandException.refusal(
+          "TOOLARGE the command would hold up the store for too long; take fewer elements at a time; not executed");
+    }
+    spent += units;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.troupe.raft.kv.command;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.KvSettings;
+import dev.troupe.raft.kv.KvSyntax;
+import dev.troupe.raft.kv.Limits;
+import dev.troupe.raft.kv.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A command with its words, as it stands in the log. The first word is the name in lower case.
+ *
+ * @param resp2 its client speaks RESP2, in which some replies have another shape
+ * @param room the largest reply, in bytes
+ * @param extra a seed; for PUBLISH the subscribers at the client's node; for BITFIELD the largest
+ *     value
+ */
+@InternalApi
+public record Invocation(
+    Command command, List<byte[]> words, boolean resp2, long room, long extra) {
+  private static final int RESP2 = 1;
+
+  /** The flag of a command whose reply may be large. */
+  public static final int BULKY = 1 << 1;
+
+  /** The flag of a command that a full store refuses. */
+  public static final int GROWS = 1 << 2;
+
+  /** Checks what a client or script has said against the limits. */
+  public static Invocation of(Command command, Words c, KvSettings limits) throws CommandException {
+    List<byte[]> words = new ArrayList<>(c.count());
+    words.add(command.name().getBytes(ISO_8859_1));
+    for (int i = 1; i < c.count(); i++) {
+      words.add(c.bytes(i));
+    }
+    Limits.words(c, command.keys().positions(c), limits);
+    long extra =
+        command.has(Command.Trait.RANDOM)
+            ? c.random()
+            : command.name().equals("bitfield") ? limits.maxValueBytes() : 0;
+    return new Invocation(command, words, c.isResp2(), limits.maxReplyBytes(), extra);
+  }
+
+  /** From the parts of an encoded command; null if they make none. */
+  public static Invocation decode(
+      boolean writes, int flags, long number, long second, List<byte[]> words) {
+    Command command =
+        words.isEmpty() ? null : CollectionCommands.named(new String(words.get(0), ISO_8859_1));
+    return command == null
+            || command.writes() != writes
+            || !KvSyntax.fits(command.arity(), words.size())
+        ? null
+        : new Invocation(command, words, (flags & RESP2) != 0, number, second);
+  }
+
+  public byte[] encode() {
+    int flags =
+        KvCommand.REVISED
+            | (resp2 ? RESP2 : 0)
+            | (command.has(Command.Trait.BULKY) ? BULKY : 0)
+            | (command.flags().contains("denyoom") ? GROWS : 0);
+    KvOp op = command.writes() ? KvOp.COLLECTION_WRITE : KvOp.COLLECTION_QUERY;
+    return KvCommand.encode(op, flags, room, extra, words.toArray(byte[][]::new));
+  }
+
+  public int[] keyPositions() {
+    return command.keys().positions(new WordList(words));
+  }
+
+  public List<byte[]> keys() {
+    return IntStream.of(keyPositions()).mapToObj(words::get).toList();
+  }
+
+  public Invocation withExtra(long other) {
+    return new Invocation(command, words, resp2, room, other);
+  }
+
+  Invocation withWords(List<byte[]> others) {
+    return new Invocation(command, others, resp2, room, extra);
+  }
+
+  /** Another command for the same client. */
+  Invocation sibling(String name, byte[]... arguments) {
+    List<byte[]> all = new ArrayList<>(List.of(arguments));
+    all.add(0, name.getBytes(ISO_8859_1));
+    return new Invocation(CollectionCommands.named(name), all, resp2, room, 0);
+  }
+
+  /**
+   * Executes it whole, or not at all.
+   *
+   * @param roomLeft for the reply, within a transaction
+   */
+  public byte[] run(Keyspace keyspace, long roomLeft) throws CommandException {
+    return new Execution(this, keyspace, Math.min(room, roomLeft)).run();
+  }
+}

@@ -1,0 +1,119 @@
+package dev.troupe.raft.kv.command;
+
+import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvSyntax;
+import dev.troupe.raft.kv.ReplyWalk;
+import dev.troupe.raft.kv.Resp;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A command over keys of several groups, as commands on one key each. So a long list stays in its
+ * group, and only the moved element travels.
+ *
+ * @param trials are run on the keys as they are, and their effects are dropped
+ * @param combine takes the trials' replies
+ */
+@InternalApi
+public record Pieces(List<byte[]> trials, Function<List<byte[]>, Outcome> combine) {
+  /** The command's reply, and the commands that have its effect. */
+  public record Outcome(byte[] reply, List<byte[]> effects) {}
+
+  private static final byte[] ONE = {'1'};
+
+  /** A command whose keys are all in one group. */
+  public static Pieces whole(byte[] command) {
+    List<byte[]> effects = KvCommand.op(command).isQuery() ? List.of() : List.of(command);
+    return new Pieces(List.of(command), replies -> new Outcome(replies.get(0), effects));
+  }
+
+  /** Empty for a command that needs the values of its keys together. */
+  public static Optional<Pieces> of(Invocation command) {
+    if (command.command().has(Command.Trait.FIRST_KEY)) {
+      return Optional.of(firstKey(command));
+    } else if (command.command().has(Command.Trait.MOVES)) {
+      return Optional.of(
+          command.command().group().equals("set") ? setMove(command) : listMove(command));
+    }
+    return Optional.empty();
+  }
+
+  private static Pieces failing(CommandException why) {
+    return new Pieces(List.of(), none -> new Outcome(Resp.error(why.getMessage()), List.of()));
+  }
+
+  private static Pieces firstKey(Invocation command) {
+    int[] keys = command.keyPositions();
+    List<byte[]> trials = new ArrayList<>();
+    for (int key : keys) {
+      List<byte[]> words = new ArrayList<>(command.words().subList(0, keys[0]));
+      if (command.command().keys().countAt() > 0) {
+        words.set(keys[0] - 1, ONE);
+      }
+      words.add(command.words().get(key));
+      words.addAll(command.words().subList(keys[keys.length - 1] + 1, command.words().size()));
+      if (!KvSyntax.fits(command.command().arity(), words.size())) {
+        return failing(CommandException.syntax());
+      }
+      trials.add(command.withWords(words).encode());
+    }
+    return new Pieces(
+        trials,
+        replies -> {
+          for (int i = 0; i < replies.size(); i++) {
+            if (!Resp.isNull(replies.get(i))) {
+              return new Outcome(replies.get(i), List.of(trials.get(i)));
+            }
+          }
+          return new Outcome(replies.get(0), List.of());
+        });
+  }
+
+  private static Pieces listMove(Invocation command) {
+    byte[] source = command.words().get(1);
+    byte[] target = command.words().get(2);
+    ListPops.Ends ends;
+    try {
+      ends = ListPops.Ends.of(new WordList(command.words()));
+    } catch (CommandException e) {
+      return failing(e);
+    }
+    byte[] pop = command.sibling(ends.fromLeft() ? "lpop" : "rpop", source).encode();
+    return new Pieces(
+        List.of(pop, command.sibling("llen", target).encode()),
+        replies -> {
+          byte[] item = replies.get(0);
+          if (item[0] != '$' || replies.get(1)[0] == '-') {
+            return new Outcome(replies.get(item[0] != '$' ? 0 : 1), List.of());
+          }
+          return new Outcome(
+              item,
+              List.of(
+                  pop,
+                  command
+                      .sibling(ends.toLeft() ? "lpush" : "rpush", target, ReplyWalk.text(item))
+                      .encode()));
+        });
+  }
+
+  private static Pieces setMove(Invocation command) {
+    byte[] source = command.words().get(1);
+    byte[] target = command.words().get(2);
+    byte[] remove = command.sibling("srem", source, command.words().get(3)).encode();
+    byte[] add = command.sibling("sadd", target, command.words().get(3)).encode();
+    return new Pieces(
+        List.of(command.sibling("scard", source).encode(), remove, add),
+        replies -> {
+          if (!Arrays.equals(replies.get(0), Resp.integer(0)) && replies.get(2)[0] == '-') {
+            return new Outcome(replies.get(2), List.of());
+          }
+          boolean moves = Arrays.equals(replies.get(1), Resp.integer(1));
+          return new Outcome(replies.get(1), moves ? List.of(remove, add) : List.of());
+        });
+  }
+}

@@ -1,0 +1,108 @@
+package dev.troupe.raft.kv.command;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.value.Element;
+import dev.troupe.raft.kv.value.Scores;
+import java.util.Arrays;
+import java.util.List;
+
+/** Builds a reply in RESP3, and refuses one that grows too large before it is made. */
+final class Reply {
+  private static final int WORK_PER_ELEMENT = 2;
+  private static final int WORK_PER_FRACTION = 100;
+  private static final int BYTES_PER_WORK = 32;
+
+  private final long room;
+  private final Effort effort;
+  private final boolean resp2;
+  private byte[] bytes = new byte[64];
+  private int size;
+
+  Reply(long room, Effort effort, boolean resp2) {
+    this.room = room;
+    this.effort = effort;
+    this.resp2 = resp2;
+  }
+
+  Reply array(long count) throws CommandException {
+    return head('*', count);
+  }
+
+  Reply map(long count) throws CommandException {
+    return head('%', count);
+  }
+
+  Reply set(long count) throws CommandException {
+    return head('~', count);
+  }
+
+  Reply integer(long number) throws CommandException {
+    return head(':', number);
+  }
+
+  /** Null for none. */
+  Reply bulk(byte[] value) throws CommandException {
+    return raw(value == null ? Resp.NULL : Resp.bulk(value));
+  }
+
+  Reply score(double score) throws CommandException {
+    effort.charge(
+        Scores.isWhole(score) ? 0 : WORK_PER_FRACTION + 2L * Math.abs(Math.getExponent(score)));
+    return raw(("," + Scores.text(score) + "\r\n").getBytes(ISO_8859_1));
+  }
+
+  /** The names of the elements, behind a head that the caller has added. */
+  Reply names(List<Element> elements) throws CommandException {
+    for (Element element : elements) {
+      bulk(element.name());
+    }
+    return this;
+  }
+
+  Reply list(List<Element> elements) throws CommandException {
+    return array(elements.size()).names(elements);
+  }
+
+  /** A name and its value, or its score. */
+  Reply pair(Element element) throws CommandException {
+    bulk(element.name());
+    return element.value() == null ? score(element.score()) : bulk(element.value());
+  }
+
+  /** An array of pairs, which is flat in RESP2. */
+  Reply pairs(List<Element> elements) throws CommandException {
+    array(resp2 ? 2L * elements.size() : elements.size());
+    for (Element element : elements) {
+      if (!resp2) {
+        array(2);
+      }
+      pair(element);
+    }
+    return this;
+  }
+
+  byte[] done() {
+    return Arrays.copyOf(bytes, size);
+  }
+
+  private Reply head(char type, long number) throws CommandException {
+    return raw((type + Long.toString(number) + "\r\n").getBytes(ISO_8859_1));
+  }
+
+  private Reply raw(byte[] more) throws CommandException {
+    if ((long) size + more.length > room) {
+      throw CommandException.refusal(
+          "TOOLARGE the reply would be larger than troupe.kv.max-reply-bytes; not executed");
+    }
+    effort.charge((long) WORK_PER_ELEMENT + more.length / BYTES_PER_WORK);
+    if (size + more.length > bytes.length) {
+      bytes = Arrays.copyOf(bytes, Math.max(2 * size, size + more.length));
+    }
+    System.arraycopy(more, 0, bytes, size, more.length);
+    size += more.length;
+    return this;
+  }
+}

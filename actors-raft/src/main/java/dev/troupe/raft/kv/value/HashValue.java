@@ -1,0 +1,23 @@
+package dev.troupe.raft.kv.value;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** A hash. */
+@InternalApi
+public final class HashValue extends Unordered {
+  public static final HashValue EMPTY = new HashValue(Tree.EMPTY, 0, 0);
+
+  HashValue(Tree tree, long bytes, long nextPlace) {
+    super(tree, bytes, nextPlace);
+  }
+
+  @Override
+  public ValueType type() {
+    return ValueType.HASH;
+  }
+
+  @Override
+  HashValue create(Tree elements, long bytes, long next) {
+    return new HashValue(elements, bytes, next);
+  }
+}

@@ -1,0 +1,183 @@
+package dev.troupe.raft.redis.feed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.kv.FeedEvent;
+import dev.troupe.raft.kv.command.Blocking;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves a node's blocked clients and subscribers from the groups' feeds, which it reads only while
+ * there are any. Any thread may call; the callbacks come on its loop.
+ */
+@InternalApi
+public final class Hub {
+  /** The end of a blocked command: a reply, a failure, or neither if it was cancelled in time. */
+  public record Outcome(byte[] reply, CallFailure failure) {}
+
+  private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
+  private static final long TICK_MILLIS = 1_000;
+
+  /** Waiters look by themselves so often, although hints should leave nothing to find. */
+  private static final int RECHECK_TICKS = 5;
+
+  /** A worker that is busy with a job will be back. */
+  private static final int IDLE_TICKS = 10;
+
+  private static final long SUBSCRIBE_MILLIS = 10_000;
+  private static final int GIVE_BACK_ATTEMPTS = 10;
+
+  private final StoreCalls calls;
+  private final Loop loop;
+  private final BooleanSupplier hasFeeds;
+  private final Waiters waiters = new Waiters();
+  private final Topics topics = new Topics();
+  private FeedReader reader; // null while nobody listens
+  private boolean ticking;
+  private long ticks;
+  private long lastUse;
+
+  /** {@code hasFeeds} is false while some member is of an earlier release. */
+  public Hub(GroupClient store, Loop loop, BooleanSupplier hasFeeds) {
+    this.calls = new StoreCalls(store, loop);
+    this.loop = loop;
+    this.hasFeeds = hasFeeds;
+  }
+
+  public Topics topics() {
+    return topics;
+  }
+
+  /**
+   * Lets a command wait. It has one outcome in any case.
+   *
+   * @param expectsElement the client's last command got one
+   * @return ends the wait, but not an attempt that is under way
+   */
+  public Runnable block(Blocking command, boolean expectsElement, Consumer<Outcome> then) {
+    Waiter waiter = new Waiter(command, calls, waiters, then);
+    loop.execute(
+        () -> {
+          use();
+          waiter.start(expectsElement);
+        });
+    return () -> loop.execute(waiter::cancel);
+  }
+
+  /** Puts back what a command has taken for a client that is gone. */
+  public void giveBack(Blocking command, byte[] reply) {
+    loop.execute(
+        () -> command.giveBack(reply).ifPresent(push -> giveBack(push, GIVE_BACK_ATTEMPTS)));
+  }
+
+  private void giveBack(byte[] push, int attempts) {
+    Consumer<Object> lost =
+        why -> LOG.warn("An element that was taken for a vanished client may be lost: {}", why);
+    calls.ask(
+        push,
+        reply -> {
+          if (reply[0] == '-') {
+            lost.accept(new String(reply, UTF_8).strip());
+          }
+        },
+        failure -> {
+          if (failure.certainlyNotExecuted() && attempts > 1) {
+            loop.after(StoreCalls.RETRY_MILLIS, () -> giveBack(push, attempts - 1));
+          } else {
+            lost.accept(failure);
+          }
+        });
+  }
+
+  /** Tells true once each later message reaches the subscriber, or false if the store is silent. */
+  public void subscribe(Subscriber subscriber, List<Topic> wanted, Consumer<Boolean> then) {
+    loop.execute(
+        () -> {
+          use();
+          boolean[] open = {true};
+          Runnable cancelTimer =
+              loop.after(
+                  SUBSCRIBE_MILLIS,
+                  () -> {
+                    open[0] = false;
+                    then.accept(false);
+                  });
+          Runnable confirm =
+              () -> {
+                cancelTimer.run();
+                wanted.forEach(topic -> topics.add(topic, subscriber));
+                then.accept(true);
+              };
+          if (reader == null) {
+            confirm.run();
+          } else {
+            reader.catchUp(() -> open[0], confirm);
+          }
+        });
+  }
+
+  public void unsubscribe(Subscriber subscriber, List<Topic> unwanted) {
+    loop.execute(() -> unwanted.forEach(topic -> topics.remove(topic, subscriber)));
+  }
+
+  private void use() {
+    lastUse = ticks;
+    if (reader == null && hasFeeds.getAsBoolean()) {
+      reader = new FeedReader(calls, new Listener());
+      reader.tick();
+    }
+    if (!ticking) {
+      ticking = true;
+      loop.after(TICK_MILLIS, this::tick);
+    }
+  }
+
+  private void tick() {
+    ticks++;
+    if (!waiters.isEmpty() || !topics.isEmpty()) {
+      use();
+    }
+    ticking = ticks - lastUse <= IDLE_TICKS + SUBSCRIBE_MILLIS / TICK_MILLIS;
+    if (ticking) {
+      loop.after(TICK_MILLIS, this::tick);
+    }
+    if (reader != null && ticking) {
+      reader.tick();
+    } else if (reader != null) {
+      reader.stop();
+      reader = null;
+    }
+    if (ticks % RECHECK_TICKS == 0) {
+      waiters.wakeAll();
+    }
+  }
+
+  private final class Listener implements FeedReader.Listener {
+    @Override
+    public void onEvent(FeedEvent event) {
+      if (event.message() == null) {
+        waiters.wake(event.name());
+      } else {
+        topics.deliver(event.name(), event.message());
+      }
+    }
+
+    @Override
+    public void onStart() {
+      waiters.wakeAll();
+    }
+
+    @Override
+    public void onGap() {
+      waiters.wakeAll();
+      topics.tellOfGap();
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package dev.troupe.raft.redis.feed;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.troupe.raft.kv.Glob;
+import dev.troupe.raft.kv.Resp;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The subscribers of a node. The hub's loop changes them, and any thread may count them. */
+@InternalApi
+public final class Topics {
+  private final Map<Topic, Set<Subscriber>> channels = new ConcurrentHashMap<>();
+  private final Map<Topic, Set<Subscriber>> patterns = new ConcurrentHashMap<>();
+
+  Topics() {}
+
+  boolean isEmpty() {
+    return channels.isEmpty() && patterns.isEmpty();
+  }
+
+  void add(Topic topic, Subscriber subscriber) {
+    (topic.isPattern() ? patterns : channels)
+        .computeIfAbsent(topic, any -> ConcurrentHashMap.newKeySet(1))
+        .add(subscriber);
+  }
+
+  void remove(Topic topic, Subscriber subscriber) {
+    (topic.isPattern() ? patterns : channels)
+        .computeIfPresent(
+            topic, (same, all) -> all.remove(subscriber) && all.isEmpty() ? null : all);
+  }
+
+  public Set<Topic> channels() {
+    return Collections.unmodifiableSet(channels.keySet());
+  }
+
+  public int patterns() {
+    return patterns.size();
+  }
+
+  public int subscribers(Topic topic) {
+    return of(topic).size();
+  }
+
+  /** How many a message on the channel reaches, also by patterns. */
+  public long receivers(byte[] channel) {
+    return isEmpty() ? 0 : matching(channel).mapToLong(this::subscribers).sum();
+  }
+
+  private Set<Subscriber> of(Topic topic) {
+    return (topic.isPattern() ? patterns : channels).getOrDefault(topic, Set.of());
+  }
+
+  private Stream<Topic> matching(byte[] channel) {
+    return Stream.concat(
+        Stream.of(new Topic(new String(channel, ISO_8859_1), false)).filter(channels::containsKey),
+        patterns.keySet().stream().filter(pattern -> new Glob(pattern.bytes()).matches(channel)));
+  }
+
+  void deliver(byte[] channel, byte[] message) {
+    matching(channel)
+        .forEach(
+            topic -> {
+              List<byte[]> words =
+                  topic.isPattern()
+                      ? List.of(
+                          Resp.bulk("pmessage"),
+                          Resp.bulk(topic.bytes()),
+                          Resp.bulk(channel),
+                          Resp.bulk(message))
+                      : List.of(Resp.bulk("message"), Resp.bulk(channel), Resp.bulk(message));
+              byte[] resp3 = Resp.push(words);
+              byte[] resp2 = Resp.array(words);
+              of(topic).forEach(subscriber -> subscriber.onMessage(topic, resp3, resp2));
+            });
+  }
+
+  void tellOfGap() {
+    Stream.concat(channels.values().stream(), patterns.values().stream())
+        .flatMap(Set::stream)
+        .distinct()
+        .forEach(Subscriber::onGap);
+  }
+}

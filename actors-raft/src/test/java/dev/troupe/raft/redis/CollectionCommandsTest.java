@@ -1,0 +1,104 @@
+package dev.troupe.raft.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One example of each kind of reply. The trial redis-differential compares all with Redis. */
+class CollectionCommandsTest {
+  private static final String WRONG =
+      "-WRONGTYPE Operation against a key holding the wrong kind of value";
+
+  private final Redis redis = Redis.start();
+  private final RawClient client = redis.connect();
+
+  @AfterEach
+  void stop() {
+    client.close();
+    redis.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "LPUSH l a b;RPUSH l c;LRANGE l 0 -1;RPOP l 2;LPOP l;EXISTS l;LPOP l 1 | :2;:3;[b, a, c];[c, a];b;:0;nil array",
+        "RPUSH l a b a c;LPOS l a RANK -1;LREM l -1 a;LINSERT l AFTER b x;LTRIM l 1 -2;LRANGE l 0 9 | :4;:2;:1;:4;+OK;[b, x]",
+        "RPUSH l a b;LMOVE l l LEFT RIGHT;RPOPLPUSH l m;LMPOP 2 n m LEFT | :2;a;a;[m, [a]]",
+        "RPUSH l a;SET s v;LMOVE l s LEFT LEFT;LLEN l | :1;+OK;" + WRONG + ";:1",
+        "HSET h z 1 a 2;HINCRBY h z 4;HINCRBYFLOAT h a .5;HGETALL h;HDEL h z a;TYPE h | :2;:5;2.5;[z, 5, a, 2.5];:2;+none",
+        "SADD s 10 9 -1;SADD t 9 x;SMEMBERS s;SINTER s t;SDIFFSTORE d s t;SMOVE t s x | :3;:2;[-1, 9, 10];[9];:2;:1",
+        "ZADD z 1 a 2 b 2 c;ZADD z GT CH 0 a 3 b;ZRANGE z +inf (1 BYSCORE REV WITHSCORES;ZRANK z b | :3;:1;[b, 3, c, 2];:2",
+        "ZADD z 1 a;SADD s a b;ZUNION 2 z s WEIGHTS 2 .5 WITHSCORES;ZPOPMIN z | :1;:2;[b, 0.5, a, 2.5];[a, 1]",
+        "XADD x * f v;XADD x * f w;XREAD STREAMS x 1000000-0 | 1000000-0;1000000-1;[[x, [[1000000-1, [f, w]]]]]",
+        "XADD x 5 f v;XTRIM x MAXLEN 0;TYPE x;XADD x 5-* f v | 5-0;:1;+stream;5-1",
+        "BITFIELD b OVERFLOW SAT INCRBY u8 #1 300 GET i8 8;STRLEN b | [:255, :-1];:2",
+        "RPUSH l a;GET l;INCR l;SET l v GET;MGET l;SET l v;GET l | :1;"
+            + WRONG
+            + ";"
+            + WRONG
+            + ";"
+            + WRONG
+            + ";[nil];+OK;v",
+        "RPUSH l a;PEXPIRE l 70;RPUSH l b;RENAME l m;PTTL m;SCAN 0 TYPE list;SCAN 0 TYPE string | :1;:1;:2;+OK;:70;[0, [m]];[0, []]",
+        "MULTI;BLPOP l 0;RPUSH l a;BLPOP l 0;EXEC | +OK;+QUEUED;+QUEUED;+QUEUED;[nil array, :1, [l, a]]",
+        "SET k 0;SELECT 1;GET k;SET k 1;KEYS *;FLUSHDB;SELECT 0;GET k | +OK;+OK;nil;+OK;[k];+OK;+OK;0",
+        "SELECT 3;RPUSH l a;MOVE l 0;MOVE l 0;SELECT 0;COPY l m DB 3;SELECT 3;BLPOP m 1 | +OK;:1;:1;:0;+OK;:1;+OK;[m, a]",
+        "MULTI;SELECT 2;SET k 2;DISCARD;MULTI;SET k 0;SELECT 1;EXEC;GET k | +OK;+QUEUED;+QUEUED;+OK;+OK;+QUEUED;+QUEUED;[+OK, +OK];nil",
+        "SELECT 1;WATCH h;HSET h f v;MULTI;EXEC | +OK;+OK;:1;+OK;nil array",
+        "SELECT 1;EVAL return(redis.call('incr',KEYS[1])..KEYS[1]) 1 k;GET k | +OK;1k;1",
+        "COMMAND GETKEYS ZUNIONSTORE d 2 a b WEIGHTS 1 2;COMMAND GETKEYS XREAD STREAMS a b 0 0 | [d, a, b];[a, b]",
+        "XGROUP CREATE x g 0 | -UNSUPPORTED unknown command 'XGROUP': the store lacks this command of Redis"
+      })
+  void answers(String commands, String replies) {
+    String[] expected = replies.split(";", -1);
+    assertThat(client.commands(commands.split(";", -1)).replies(expected.length))
+        .containsExactly(expected);
+  }
+
+  @Test
+  void resp3HasPairsAndDoubles() {
+    client.commands("HELLO 3", "ZADD z 1.5 a").replies(2);
+    assertThat(client.commands("ZRANGE z 0 -1 WITHSCORES", "LPOP l 1").replies(2))
+        .containsExactly("[[a, ,1.5]]", "nil3");
+  }
+
+  @Test
+  void infoHasALineForEachDatabaseInUse() {
+    client.commands("SET a 1", "SELECT 9", "SADD s m", "EXPIRE s 9").replies(4);
+    assertThat(client.ask("INFO keyspace").lines())
+        .containsExactly(
+            "# Keyspace", "db0:keys=1,expires=0,avg_ttl=0", "db9:keys=1,expires=1,avg_ttl=0");
+  }
+
+  @Test
+  void nothingNewIsProposedBeforeAllMembersHaveIt() {
+    redis.revision = 4;
+    assertThat(
+            client
+                .commands(
+                    "HSET h f v",
+                    "BLPOP l 1",
+                    "PUBLISH c m",
+                    "CONFIG SET notify-keyspace-events Ex")
+                .replies(4))
+        .allMatch(reply -> reply.startsWith("-UNSUPPORTED") && reply.contains("once all members"));
+    assertThat(client.commands("EVAL return(redis.pcall('sadd','s','m')) 0", "SELECT 1").replies(2))
+        .allMatch(reply -> reply.startsWith("-"));
+  }
+
+  @Test
+  void aFullStoreStillLetsWorkersTakeJobs() {
+    try (Redis small = Redis.start("troupe.kv.max-bytes = 200");
+        RawClient worker = small.connect()) {
+      assertThat(worker.ask("RPUSH l a b c")).isEqualTo(":3");
+      assertThat(worker.ask("RPUSH l d")).startsWith("-OOM");
+      assertThat(worker.commands("BLMOVE l m LEFT LEFT 1", "BRPOP l 1").replies(2))
+          .containsExactly("a", "[l, c]");
+    }
+  }
+}

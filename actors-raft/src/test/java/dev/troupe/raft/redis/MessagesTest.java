@@ -1,0 +1,111 @@
+package dev.troupe.raft.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.kv.FeedPage;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class MessagesTest {
+  private final Redis redis =
+      Redis.start("troupe.kv.max-reply-bytes = 2 MiB", "troupe.redis.max-output-bytes = 2 MiB");
+  private final RawClient publisher = redis.connect();
+  private final RawClient listener = redis.connect();
+
+  @AfterEach
+  void stop() {
+    publisher.close();
+    listener.close();
+    redis.close();
+  }
+
+  @Test
+  void channelsAndPatternsGetWhatIsPublishedAfterTheirConfirmation() {
+    publisher.ask("PUBLISH news early");
+    assertThat(listener.commands("SUBSCRIBE news", "PSUBSCRIBE n*").replies(2))
+        .containsExactly("[subscribe, news, :1]", "[psubscribe, n*, :2]");
+    assertThat(
+            publisher
+                .commands("PUBLISH news one", "PUBSUB NUMSUB news", "PUBSUB NUMPAT")
+                .replies(3))
+        .containsExactly(":2", "[news, :1]", ":1");
+    assertThat(listener.replies(2))
+        .containsExactly("[message, news, one]", "[pmessage, n*, news, one]");
+    assertThat(listener.ask("UNSUBSCRIBE")).isEqualTo("[unsubscribe, news, :1]");
+    publisher.ask("PUBLISH news two");
+    assertThat(listener.reply()).isEqualTo("[pmessage, n*, news, two]");
+  }
+
+  @Test
+  void onlyWhatIsCommittedIsDelivered() {
+    listener.ask("SUBSCRIBE c");
+    publisher
+        .commands(
+            "WATCH k",
+            "SET k 1",
+            "MULTI",
+            "PUBLISH c watched",
+            "EXEC",
+            "MULTI",
+            "PUBLISH c queued",
+            "EXEC",
+            "EVAL return(redis.call('publish','c','scripted')) 0")
+        .replies(9);
+    assertThat(listener.replies(2))
+        .containsExactly("[message, c, queued]", "[message, c, scripted]");
+  }
+
+  @Test
+  void aConnectionTakesThousandsOfChannels() {
+    listener.commands(
+        "SUBSCRIBE"
+            + IntStream.range(0, 3_000).mapToObj(i -> " c" + i).collect(Collectors.joining()));
+    assertThat(listener.replies(3_000)).endsWith("[subscribe, c2999, :3000]");
+  }
+
+  @Test
+  void aSubscriberThatDoesNotReadIsClosed() {
+    listener.ask("SUBSCRIBE c");
+    String large = "PUBLISH c " + "x".repeat(500_000);
+    Await.until(() -> publisher.ask(large).equals(":0"));
+    assertThat(listener.isClosed()).isTrue();
+  }
+
+  @Test
+  void aSubscriberThatHasMissedMessagesIsClosed() {
+    listener.ask("SUBSCRIBE c");
+    redis.group.fail(call -> FeedPage.isQuery(call.payload()) ? CallFailure.NO_LEADER : null);
+    publisher.ask("PUBLISH c heard");
+    assertThat(listener.reply()).isEqualTo("[message, c, heard]");
+    publisher.ask("PUBLISH c missed");
+    redis.group.advance(31_000);
+    redis.group.fail(call -> null);
+    assertThat(listener.replyOrEnd()).isEqualTo("closed");
+  }
+
+  @Test
+  void keysThatAreDeletedOrExpireAreToldOnceThatIsSwitchedOn() {
+    listener.ask("PSUBSCRIBE __keyevent@2__:[de][ex][lp]*");
+    publisher
+        .commands(
+            "SELECT 2",
+            "SET quiet 1",
+            "DEL quiet",
+            "SET short 1 PX 5",
+            "CONFIG SET notify-keyspace-events Egx",
+            "HSET h f v",
+            "HDEL h f")
+        .replies(7);
+    redis.group.advance(5);
+    assertThat(listener.replies(2))
+        .satisfiesExactly(
+            first -> assertThat(first).endsWith(":del, h]"),
+            second -> assertThat(second).endsWith(":expired, short]"));
+    assertThat(publisher.ask("CONFIG GET notify-keyspace-events"))
+        .isEqualTo("[notify-keyspace-events, gxE]");
+    assertThat(publisher.ask("CONFIG SET notify-keyspace-events KEA")).endsWith("and not 'A'");
+  }
+}
