@@ -26,6 +26,7 @@ class MutantHunt {
       Probe.simulate("QueueSimulationTest", seed, QueueSimulationTest::run);
     }
     Probe.tests("dev.troupe.tx", ".*SimulationTest");
+    Probe.tests("dev.troupe.shards", ".*SimulationTest");
     Probe.survived();
   }
 }

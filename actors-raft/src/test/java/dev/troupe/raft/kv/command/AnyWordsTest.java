@@ -126,7 +126,7 @@ class AnyWordsTest {
     Random random = new Random(name.hashCode());
     Keys filled = new Keys();
     int answered = 0;
-    for (int i = 0; i < Integer.getInteger("words", 1_500); i++) {
+    for (int i = 0; i < 1_500 || (answered == 0 && i < 100_000); i++) {
       List<String> words = words(command, random);
       Invocation invocation =
           new Invocation(
