@@ -126,7 +126,7 @@ final class HubCommands implements Subscriber {
 
   private void onSubscribed(List<Topic> topics, boolean effective) {
     if (gone) {
-      hub.unsubscribe(this, topics);
+      topics.forEach(topic -> hub.topics().remove(topic, this));
     } else if (effective) {
       for (Topic topic : topics) {
         count(client.topics(topic.isPattern()).add(topic) ? bytes(topic) : 0);
@@ -139,7 +139,7 @@ final class HubCommands implements Subscriber {
   void unsubscribe(Topic topic) {
     if (client.topics(topic.isPattern()).remove(topic)) {
       count(-bytes(topic));
-      hub.unsubscribe(this, List.of(topic));
+      hub.topics().remove(topic, this);
     }
   }
 

@@ -97,7 +97,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     }
   }
 
-  /** Adds a message for a subscriber. */
+  /** Adds a message for a subscriber, which CLIENT REPLY does not silence. */
   void push(byte[] message) {
     pipeline.add(message);
     if (pipeline.bytes() > front.settings.maxOutputBytes()) {

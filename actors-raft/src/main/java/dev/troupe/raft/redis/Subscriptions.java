@@ -69,12 +69,12 @@ final class Subscriptions {
   /** The topic is null where there was none to end. */
   static void confirm(RedisConnection connection, String what, Topic topic) {
     ClientState client = connection.client();
-    connection.reply(
-        Resp.push(
-            List.of(
-                Resp.bulk(what),
-                topic == null ? Resp.NULL : Resp.bulk(topic.bytes()),
-                Resp.integer((long) client.channels.size() + client.patterns.size()))));
+    List<byte[]> words =
+        List.of(
+            Resp.bulk(what),
+            topic == null ? Resp.NULL : Resp.bulk(topic.bytes()),
+            Resp.integer((long) client.channels.size() + client.patterns.size()));
+    connection.push(client.isResp2() ? Resp.array(words) : Resp.push(words));
   }
 
   static void describe(RedisConnection connection, RespCommand c) throws CommandException {

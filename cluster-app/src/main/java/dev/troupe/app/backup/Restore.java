@@ -81,15 +81,26 @@ public final class Restore {
     return BackupFile.readParts(Channels.newInputStream(file.position(0)), consumer);
   }
 
-  private static void requireEmpty(StoreClient store) {
+  /**
+   * The keys of all databases. DBSIZE goes first, because it waits for a leader and INFO does not.
+   */
+  @InternalApi
+  public static long keysIn(StoreClient store) {
     long keys = (Long) store.read("DBSIZE");
     String databases = new String((byte[]) store.read("INFO", "keyspace"), UTF_8);
     if (!databases.contains("# Keyspace")) {
       throw new CommandFailure(
-          ExitCode.DEGRADED, "the store could not tell whether it is empty; nothing was written");
+          ExitCode.DEGRADED, "the store could not count its keys; see `troupe status`");
     }
-    keys +=
-        KEYS.matcher(databases).results().mapToLong(found -> Long.parseLong(found.group(1))).sum();
+    return keys
+        + KEYS.matcher(databases)
+            .results()
+            .mapToLong(found -> Long.parseLong(found.group(1)))
+            .sum();
+  }
+
+  private static void requireEmpty(StoreClient store) {
+    long keys = keysIn(store);
     if (keys > 0) {
       throw new CommandFailure(
           ExitCode.FAILED,

@@ -144,8 +144,7 @@ final class BackupCommands {
     }
 
     static String restored(StoreClient store) {
-      return String.format(
-          Locale.ROOT, "restored; the store has %,d now", (Long) store.read("DBSIZE"));
+      return String.format(Locale.ROOT, "restored; the store has %,d now", Restore.keysIn(store));
     }
 
     void saved(Path name, Header header) throws IOException {

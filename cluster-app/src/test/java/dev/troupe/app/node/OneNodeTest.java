@@ -21,9 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.PoisonPill;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
 
 /** One node in this JVM, with a password, and with each limit of time as long as can be written. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -123,6 +127,52 @@ class OneNodeTest {
       assertThat(store.read("KEYS", "*")).usingRecursiveComparison().isEqualTo(keys);
       assertThat(store.read("GET", "large")).isEqualTo(large);
       assertThat(store.read("PEXPIRETIME", "lock")).isEqualTo(deadline);
+    }
+  }
+
+  private static List<byte[][]> inDatabase3(String... lines) {
+    return Stream.of(Stream.of("SELECT 3"), Stream.of(lines), Stream.of("SELECT 0"))
+        .flatMap(some -> some)
+        .map(line -> Stream.of(line.split(" ", -1)).map(word -> bytes(word)).toArray(byte[][]::new))
+        .toList();
+  }
+
+  @Test
+  @Order(0)
+  void collectionsComeBackWholeAndIntoTheirDatabase() {
+    Path file = folder.resolve("collections");
+    List<String> keys = List.of("list", "hash", "set", "zset", "stream", "emptied");
+    try (StoreClient store =
+            new StoreClient(
+                List.of(Endpoint.of(place())), Optional.of("sesame"), Duration.ofMinutes(1));
+        Jedis reader = new Jedis("127.0.0.1", place().redis(), 60_000)) {
+      store.write("FLUSHALL");
+      store.writeAll(
+          inDatabase3(
+              "RPUSH list" + " item".repeat(9_000),
+              "EXPIRE list 9000",
+              "HSET hash z 1 a 2",
+              "SADD set b a",
+              "ZADD zset 0.1 a -inf b",
+              "XADD stream 1 f v",
+              "XADD stream 2 f w",
+              "XDEL stream 2",
+              "XADD emptied MAXLEN 0 7 f v"));
+      reader.auth("sesame");
+      reader.select(3);
+      Supplier<List<String>> state =
+          () ->
+              keys.stream()
+                  .map(key -> HexFormat.of().formatHex(reader.dump(key)) + reader.pexpireTime(key))
+                  .toList();
+      List<String> before = state.get();
+      assertThat(troupe(0, "backup", file)).contains("6 keys");
+      assertThat(troupe(1, "restore", file)).contains("not empty");
+
+      store.write("FLUSHALL");
+      assertThat(troupe(0, "restore", file)).contains("the store has 6 now");
+      assertThat(state.get()).isEqualTo(before);
+      store.write("FLUSHALL");
     }
   }
 

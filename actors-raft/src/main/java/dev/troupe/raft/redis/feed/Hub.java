@@ -123,10 +123,6 @@ public final class Hub {
         });
   }
 
-  public void unsubscribe(Subscriber subscriber, List<Topic> unwanted) {
-    loop.execute(() -> unwanted.forEach(topic -> topics.remove(topic, subscriber)));
-  }
-
   private void use() {
     lastUse = ticks;
     if (reader == null && hasFeeds.getAsBoolean()) {

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The subscribers of a node. The hub's loop changes them, and any thread may count them. */
+/** The subscribers of a node. Safe for any thread. */
 @InternalApi
 public final class Topics {
   private final Map<Topic, Set<Subscriber>> channels = new ConcurrentHashMap<>();
@@ -26,11 +26,16 @@ public final class Topics {
 
   void add(Topic topic, Subscriber subscriber) {
     (topic.isPattern() ? patterns : channels)
-        .computeIfAbsent(topic, any -> ConcurrentHashMap.newKeySet(1))
-        .add(subscriber);
+        .compute(
+            topic,
+            (same, known) -> {
+              Set<Subscriber> all = known == null ? ConcurrentHashMap.newKeySet(1) : known;
+              all.add(subscriber);
+              return all;
+            });
   }
 
-  void remove(Topic topic, Subscriber subscriber) {
+  public void remove(Topic topic, Subscriber subscriber) {
     (topic.isPattern() ? patterns : channels)
         .computeIfPresent(
             topic, (same, all) -> all.remove(subscriber) && all.isEmpty() ? null : all);
