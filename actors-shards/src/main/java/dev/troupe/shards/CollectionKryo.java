@@ -25,7 +25,7 @@ final class CollectionKryo implements KryoModule {
 
   @Override
   public int lastId() {
-    return 70_999;
+    return 70_979;
   }
 
   @Override

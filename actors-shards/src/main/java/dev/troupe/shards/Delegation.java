@@ -133,7 +133,7 @@ final class Delegation {
     return groups.get(RowKey.of(KvFootprint.of(command).keys().get(0).key()));
   }
 
-  /** The same locks, with fewer values in the vote. */
+  /** Keeps the locks, and leaves values out of the vote. */
   Scope narrow(Scope scope) {
     List<RowKey> names = new ArrayList<>(scope.names());
     scope.values().stream().filter(key -> !shipped.contains(key)).forEach(names::add);

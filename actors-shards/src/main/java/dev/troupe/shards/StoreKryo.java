@@ -22,5 +22,8 @@ final class StoreKryo implements KryoModule {
     table.add(696, StoreReport.class);
     table.add(697, StoreVersion.class);
     table.add(698, KvUsage.Figures.class);
+    table.continueIn(70_980, 70_999);
+    table.add(70_980, ClusterCensus.Ask.class);
+    table.add(70_981, ClusterCensus.Counts.class);
   }
 }

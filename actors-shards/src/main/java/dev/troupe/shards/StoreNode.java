@@ -23,6 +23,7 @@ import java.net.BindException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,6 +82,12 @@ public final class StoreNode implements Extension {
     } else {
       part = StoreForwarding.start(node, host, usage, quick);
     }
+    ClusterCensus.serve(
+        node.system(),
+        question ->
+            Optional.ofNullable(port.get())
+                .map(open -> open.countSubscribers(question))
+                .orElse(Map.of()));
     QuorumRoom room = new QuorumRoom(node, ROLE, this::groups, QuorumRoom::minority);
     room.report(
         DiskBudget.of(node.system()).forLogged(ROLE, () -> usage.figures(0).bytes()), any -> true);
@@ -172,6 +179,7 @@ public final class StoreNode implements Extension {
       }
       throw e;
     }
+    port.get().countWith(new ClusterCensus(node));
     node.atStop(this::closePort);
     return port.get();
   }

@@ -117,7 +117,7 @@ final class Workspace {
     return executed;
   }
 
-  /** What the operations have published. */
+  /** The messages that the operations have published. */
   List<FeedEvent> messages() {
     return messages;
   }

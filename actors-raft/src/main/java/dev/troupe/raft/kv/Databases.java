@@ -35,6 +35,19 @@ public final class Databases {
         : 0;
   }
 
+  /** Refuses a name that would be taken for a key of another database. */
+  static void requireUnmarked(Words c, int argument) throws CommandException {
+    if (c.hasTypes()
+        && c.length(argument) > MARK.length
+        && c.firstByte(argument) == MARK[0]
+        && of(c.bytes(argument)) != 0) {
+      throw CommandException.refusal(
+          "ERR a key cannot begin with the bytes "
+              + HexFormat.of().formatHex(MARK)
+              + ", which mark databases");
+    }
+  }
+
   /** A key as its clients know it. */
   public static byte[] name(byte[] key) {
     return of(key) == 0 ? key : Arrays.copyOfRange(key, MARK.length + 1, key.length);
@@ -51,7 +64,7 @@ public final class Databases {
             .array();
   }
 
-  /** The same command for a client that has selected a database. */
+  /** Rewrites a command for a client that has selected a database. */
   public static byte[] scope(int database, byte[] command) {
     KvReader ask = database == 0 ? null : new KvReader();
     if (ask == null || !ask.read(command)) {

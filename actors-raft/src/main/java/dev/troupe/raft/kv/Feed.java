@@ -17,7 +17,7 @@ final class Feed {
   private static final long KEPT_BYTES = 16 << 20;
 
   private static final long KEPT_MILLIS = 30_000;
-  private static final long PAGE_BYTES = 1 << 20;
+  private static final long PAGE_BYTES = 4 << 20;
 
   private final ArrayDeque<Kept> kept = new ArrayDeque<>();
   private long head;

@@ -11,6 +11,7 @@ public final class Limits {
     if (c.length(argument) > limits.maxKeyBytes()) {
       throw over("key", "max-key-bytes", limits.maxKeyBytes());
     }
+    Databases.requireUnmarked(c, argument);
   }
 
   /** All arguments but the name are keys. */

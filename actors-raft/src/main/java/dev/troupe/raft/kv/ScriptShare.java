@@ -13,6 +13,7 @@ final class ScriptShare {
   private static final long MOST_WORK = 256L << 20;
 
   private static final long MOST_GROWTH = 16L << 20;
+  private static final long MOST_PUBLISHED = 4L << 20;
   private static final long WORK_PER_SOURCE_BYTE = 64;
 
   final Budget interpreter;
@@ -21,6 +22,7 @@ final class ScriptShare {
   private long bytesBefore;
   private long work;
   private int refusals;
+  private long publishedBytes;
 
   ScriptShare(Store store, long seed, boolean wide) {
     this.interpreter = wide ? Budget.wide() : new Budget();
@@ -57,10 +59,13 @@ final class ScriptShare {
     bytesBefore += bytes;
   }
 
-  /** Messages count as growth, since the group keeps them for a while. */
+  /** More than a part of the {@link Feed} would cost the nodes all their subscribers. */
   void published(long bytes) throws CommandException {
-    checkGrowth();
-    bytesBefore -= bytes;
+    publishedBytes += bytes;
+    if (publishedBytes > MOST_PUBLISHED) {
+      refusals++;
+      throw new CommandException("ERR a script may publish at most " + MOST_PUBLISHED + " bytes");
+    }
   }
 
   void checkGrowth() throws CommandException {

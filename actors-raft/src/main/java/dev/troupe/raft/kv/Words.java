@@ -26,6 +26,12 @@ public interface Words extends KvCommand.Arguments {
     return false;
   }
 
+  /** The first byte of an argument that has one. */
+  @InternalApi
+  default byte firstByte(int argument) {
+    return (byte) excerpt(argument).charAt(0);
+  }
+
   /** The database that is selected. */
   @InternalApi
   default int database() {

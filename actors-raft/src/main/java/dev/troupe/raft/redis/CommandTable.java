@@ -66,7 +66,7 @@ final class CommandTable {
     local("unsubscribe", -1, "pubsub", "Listens no more", Subscriptions::unsubscribe);
     local("psubscribe", -2, "pubsub", "Listens to patterns", Subscriptions::subscribe);
     local("punsubscribe", -1, "pubsub", "Listens to patterns no more", Subscriptions::unsubscribe);
-    local("pubsub", -2, "pubsub", "The subscribers at this node", Subscriptions::describe);
+    local("pubsub", -2, "pubsub", "Counts subscribers", Subscriptions::describe);
   }
 
   private static void server() {

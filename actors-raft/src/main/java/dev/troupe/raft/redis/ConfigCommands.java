@@ -81,7 +81,9 @@ final class ConfigCommands {
     }
   }
 
-  /** What tools ask for, as it is here: no database file, every write in the log. */
+  /**
+   * The settings that tools ask for, as they are here: no database file, every write in the log.
+   */
   private static Map<String, Object> settings(Front front, int port) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("save", "");

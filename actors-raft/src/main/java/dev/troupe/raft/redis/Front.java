@@ -13,6 +13,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.redis.feed.Census;
 import dev.troupe.raft.redis.feed.Hub;
 import dev.troupe.raft.redis.feed.Loop;
 import dev.troupe.raft.redis.feed.Topics;
@@ -22,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -33,6 +35,8 @@ import java.util.function.Supplier;
 
 /** What all connections of one server share. */
 final class Front {
+
+  static final Census NO_PEERS = question -> CompletableFuture.completedFuture(List.of());
 
   final GroupClient group;
   final RedisSettings settings;
@@ -46,6 +50,7 @@ final class Front {
   final String runId = newRunId();
   final long startedNanos = System.nanoTime();
   volatile Users users;
+  volatile Census census = NO_PEERS;
   volatile ClientPort sockets;
   volatile int port;
   volatile int slotsPort;
@@ -105,6 +110,10 @@ final class Front {
   /** For a connection, so the hub exists. */
   Topics topics() {
     return hub.topics();
+  }
+
+  Map<String, Long> countSubscribers(List<String> question) {
+    return hub == null ? Map.of() : topics().count(question);
   }
 
   /** True once all members have collections, databases and messages. */

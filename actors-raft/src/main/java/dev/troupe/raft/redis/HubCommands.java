@@ -10,6 +10,8 @@ import dev.troupe.raft.redis.feed.Subscriber;
 import dev.troupe.raft.redis.feed.Topic;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  * ends. Belongs to the connection's event loop.
  */
 final class HubCommands implements Subscriber {
-  /** What a subscription takes beside its name, here and in the hub. */
+  /** The memory of a subscription beside its name, here and in the hub. */
   private static final int TOPIC_OVERHEAD = 256;
 
   private static final long MOST_TOPIC_BYTES = 64 << 20;
@@ -109,6 +111,12 @@ final class HubCommands implements Subscriber {
     gone |= client.blocked;
     stopWaiting();
     return client.blocked;
+  }
+
+  /** For a reply that comes from another thread, and is never a failure. */
+  void await(Supplier<CompletionStage<byte[]>> reply) {
+    busy = true;
+    next = () -> reply.get().thenAcceptAsync(this::finish, loop);
   }
 
   void subscribe(List<Topic> topics) throws CommandException {

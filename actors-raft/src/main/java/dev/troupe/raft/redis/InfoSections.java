@@ -113,7 +113,7 @@ final class InfoSections {
     line("evicted_keys", 0);
     line("keyspace_hits", front.usage.hits() - stats.hitsBefore);
     line("keyspace_misses", front.usage.misses() - stats.missesBefore);
-    line("pubsub_channels", front.topics().channels().size());
+    line("pubsub_channels", front.topics().channels());
     line("pubsub_patterns", front.topics().patterns());
     line("total_error_replies", stats.errors);
     line("troupe_bytes_in_flight", front.budget.used());

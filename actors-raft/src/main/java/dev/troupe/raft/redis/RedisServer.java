@@ -9,10 +9,12 @@ import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.users.Users;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.lane.EventLoops;
 import dev.troupe.raft.lane.NodeLoop;
+import dev.troupe.raft.redis.feed.Census;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -25,6 +27,8 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +38,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +59,16 @@ public final class RedisServer {
      */
     default CompletionStage<Integer> openSlotsPort(int port) {
       return CompletableFuture.failedFuture(new UnsupportedOperationException("no second port"));
+    }
+
+    /** Lets PUBSUB count the subscribers at other nodes, too. */
+    @InternalApi
+    default void countWith(Census others) {}
+
+    /** This node's answer to a question of the {@link Census}. */
+    @InternalApi
+    default Map<String, Long> countSubscribers(List<String> question) {
+      return Map.of();
     }
 
     /** How many clients are connected. */
@@ -237,6 +252,16 @@ public final class RedisServer {
             }
           });
       return bound;
+    }
+
+    @Override
+    public void countWith(Census others) {
+      front.census = others;
+    }
+
+    @Override
+    public Map<String, Long> countSubscribers(List<String> question) {
+      return front.countSubscribers(question);
     }
 
     @Override

@@ -81,6 +81,11 @@ final class RespCommand implements Words {
   }
 
   @Override
+  public byte firstByte(int argument) {
+    return buffer.getByte(base + offsets[first + argument]);
+  }
+
+  @Override
   public boolean hasTypes() {
     return types;
   }

@@ -3,22 +3,29 @@ package dev.troupe.raft.redis;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.CommandException;
-import dev.troupe.raft.kv.Glob;
 import dev.troupe.raft.kv.KvParts;
 import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.command.Invocation;
+import dev.troupe.raft.redis.feed.Census;
 import dev.troupe.raft.redis.feed.Topic;
-import dev.troupe.raft.redis.feed.Topics;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** SUBSCRIBE, its relatives, and PUBSUB, which tells of this node's subscribers. */
+/** SUBSCRIBE, its relatives, and PUBSUB. */
 final class Subscriptions {
   private static final Set<String> WHILE_LISTENING =
       Set.of("subscribe", "unsubscribe", "psubscribe", "punsubscribe", "ping", "quit", "reset");
+
+  private static final byte[] NOT_COUNTED =
+      Resp.error("TRYAGAIN a node has not told its subscribers in time");
 
   private Subscriptions() {}
 
@@ -77,31 +84,50 @@ final class Subscriptions {
     connection.push(client.isResp2() ? Resp.array(words) : Resp.push(words));
   }
 
+  /** A client of Redis Cluster asks each node, and adds up by itself. */
   static void describe(RedisConnection connection, RespCommand c) throws CommandException {
-    Topics topics = connection.front().topics();
-    if (c.is(1, "numpat") && c.count() == 2) {
-      connection.reply(Resp.integer(topics.patterns()));
-    } else if (c.is(1, "numsub")) {
-      connection.reply(
-          Resp.array(
-              named(c, 2, false).stream()
-                  .flatMap(
-                      topic ->
-                          Stream.of(
-                              Resp.bulk(topic.bytes()), Resp.integer(topics.subscribers(topic))))
-                  .toList()));
-    } else if (c.is(1, "channels") && c.count() <= 3) {
-      Glob glob = new Glob(c.count() == 3 ? c.bytes(2) : new byte[] {'*'});
-      connection.reply(
-          Resp.array(
-              topics.channels().stream()
-                  .map(Topic::bytes)
-                  .filter(glob::matches)
-                  .map(Resp::bulk)
-                  .toList()));
-    } else {
+    String what = c.excerpt(1).toLowerCase(Locale.ROOT);
+    if (!(what.equals(Census.NUMSUB)
+        || (what.equals(Census.NUMPAT) && c.count() == 2)
+        || (what.equals(Census.CHANNELS) && c.count() <= 3))) {
       throw CommandException.subcommand(c, "PUBSUB");
     }
+    List<String> question = new ArrayList<>(List.of(what));
+    named(c, 2, false).forEach(topic -> question.add(topic.name()));
+    if (what.equals(Census.CHANNELS) && c.count() == 2) {
+      question.add("*");
+    }
+    Front front = connection.front();
+    Census census =
+        connection.client().isOfCluster() || !front.hasTypes() ? Front.NO_PEERS : front.census;
+    connection
+        .hubCommands()
+        .await(
+            () ->
+                census
+                    .askOthers(question)
+                    .handle(
+                        (others, failure) ->
+                            failure == null
+                                ? sum(question, front.topics().count(question), others)
+                                : NOT_COUNTED));
+  }
+
+  private static byte[] sum(
+      List<String> question, Map<String, Long> own, List<Map<String, Long>> others) {
+    Map<String, Long> all = new TreeMap<>(own);
+    others.forEach(its -> its.forEach((name, count) -> all.merge(name, count, Long::sum)));
+    Function<String, byte[]> bulk = name -> Resp.bulk(name.getBytes(ISO_8859_1));
+    return switch (question.get(0)) {
+      case Census.NUMSUB ->
+          Resp.array(
+              question.stream()
+                  .skip(1)
+                  .flatMap(name -> Stream.of(bulk.apply(name), Resp.integer(all.get(name))))
+                  .toList());
+      case Census.CHANNELS -> Resp.array(all.keySet().stream().map(bulk).toList());
+      default -> Resp.integer(all.size());
+    };
   }
 
   /** PUBLISH answers with the receivers at its own node, as in Redis Cluster. */

@@ -125,7 +125,8 @@ class CollectionsTest {
         "redis.call('flushall') redis.call('set', 'k', 1) while true do end",
         "redis.call('flushdb') while true do end",
         "for i = 1, 99 do redis.pcall('setrange', 'big' .. i, 1000000, 'x') end return 'done'",
-        "return redis.call('srandmember', 's', -9000000)"
+        "return redis.call('srandmember', 's', -9000000)",
+        "local big = string.rep('x', 1000000) for i = 1, 5 do redis.pcall('publish', 'c', big) end"
       })
   void aScriptThatReachesALimitIsUndoneWhole(String end) {
     eval(
@@ -181,6 +182,26 @@ class CollectionsTest {
     ask("SET target kept");
     assertThat(ask("ZUNIONSTORE target 3 s s s")).startsWith("-TOOLARGE");
     assertThat(ask("GET target")).isEqualTo("kept");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SINTERCARD 300", "SUNIONSTORE d", "ZINTERCARD 300", "ZUNIONSTORE d 300"})
+  void longMembersCountByTheirBytes(String command) {
+    IntStream.range(0, 3).forEach(i -> ask("SADD s " + i + "x".repeat(1_000_000)));
+    assertThat(ask(command + " s".repeat(300))).startsWith("-TOOLARGE");
+  }
+
+  @Test
+  void aLongRangeOfTimesIsServed() {
+    IntStream.range(0, 50)
+        .forEach(
+            n ->
+                ask(
+                    "ZADD z"
+                        + IntStream.range(1_000 * n, 1_000 * (n + 1))
+                            .mapToObj(i -> " " + (1_798_937_000 + i) + ".123 " + i)
+                            .collect(Collectors.joining())));
+    assertThat(eval("return #redis.call('zrange', 'z', 0, -1, 'withscores')")).isEqualTo(":100000");
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,11 @@ class BlockingTest {
       String fill, String pop, String read, String left) throws IOException {
     producer.ask(fill);
     worker.ask(pop); // so that its next pop is proposed without a read
+    vanishDuring(pop);
+    Await.until(() -> producer.ask(read).equals(left));
+  }
+
+  private void vanishDuring(String pop) throws IOException {
     redis.group.pause();
     worker.commands(pop);
     awaitBlocked(1);
@@ -115,7 +121,19 @@ class BlockingTest {
     producer.ask("PING");
     redis.group.resume();
     assertThat(worker.replyOrEnd()).isEqualTo("closed");
-    Await.until(() -> producer.ask(read).equals(left));
+  }
+
+  @Test
+  void moreThanALogEntryGoesBackInSeveralPushes() throws IOException {
+    producer.ask("RPUSH k first");
+    Stream.of("a", "b", "c").forEach(item -> producer.ask("RPUSH k " + item.repeat(600_000)));
+    worker.ask("BLPOP k 0");
+    redis.group.fail(call -> call.payload().length > 1 << 20 ? CallFailure.TOO_LARGE : null);
+    vanishDuring("BLMPOP 0 1 k LEFT COUNT 9");
+    Await.until(() -> producer.ask("LLEN k").equals(":3"));
+    assertThat(producer.commands("LPOP k", "LPOP k", "LPOP k").replies(3))
+        .map(item -> item.charAt(0))
+        .containsExactly('a', 'b', 'c');
   }
 
   @Test

@@ -1,7 +1,9 @@
 package dev.troupe.raft.redis;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.kv.Databases;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,7 @@ class CollectionCommandsTest {
         "ZADD z 1 a;SADD s a b;ZUNION 2 z s WEIGHTS 2 .5 WITHSCORES;ZPOPMIN z | :1;:2;[b, 0.5, a, 2.5];[a, 1]",
         "XADD x * f v;XADD x * f w;XREAD STREAMS x 1000000-0 | 1000000-0;1000000-1;[[x, [[1000000-1, [f, w]]]]]",
         "XADD x 5 f v;XTRIM x MAXLEN 0;TYPE x;XADD x 5-* f v | 5-0;:1;+stream;5-1",
+        "XADD x 5-1 f v;XDEL x 5-1;XSETID x 1-1 | 5-1;:1;-ERR The ID specified in XSETID is smaller than current max_deleted_entry_id",
         "BITFIELD b OVERFLOW SAT INCRBY u8 #1 300 GET i8 8;STRLEN b | [:255, :-1];:2",
         "RPUSH l a;GET l;INCR l;SET l v GET;MGET l;SET l v;GET l | :1;"
             + WRONG
@@ -58,6 +61,14 @@ class CollectionCommandsTest {
     String[] expected = replies.split(";", -1);
     assertThat(client.commands(commands.split(";", -1)).replies(expected.length))
         .containsExactly(expected);
+  }
+
+  @Test
+  void aKeyCannotPassForOneOfAnotherDatabase() {
+    assertThat(
+            client.ask(
+                "SET " + new String(Databases.qualify(3, new byte[] {'k'}), ISO_8859_1) + " v"))
+        .contains("mark databases");
   }
 
   @Test

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.FeedPage;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +40,17 @@ class MessagesTest {
     assertThat(listener.ask("UNSUBSCRIBE")).isEqualTo("[unsubscribe, news, :1]");
     publisher.ask("PUBLISH news two");
     assertThat(listener.reply()).isEqualTo("[pmessage, n*, news, two]");
+  }
+
+  @Test
+  void pubsubCountsTheOtherNodesOrSaysThatItCannot() {
+    listener.ask("SUBSCRIBE c");
+    redis.server.countWith(
+        question -> CompletableFuture.completedFuture(List.of(Map.of("c", 2L, "d", 1L))));
+    assertThat(publisher.commands("PUBSUB NUMSUB c e", "PUBSUB CHANNELS").replies(2))
+        .containsExactly("[c, :3, e, :0]", "[c, d]");
+    redis.server.countWith(question -> CompletableFuture.failedFuture(new IllegalStateException()));
+    assertThat(publisher.ask("PUBSUB NUMSUB c")).startsWith("-TRYAGAIN");
   }
 
   @Test

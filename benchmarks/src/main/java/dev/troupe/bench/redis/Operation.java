@@ -2,7 +2,7 @@ package dev.troupe.bench.redis;
 
 import java.util.List;
 
-/** What the connections of a load do. */
+/** The commands that the connections of a load send. */
 public enum Operation {
   SET(Shape.STRING, "SET"),
   GET(Shape.STRING, "GET"),

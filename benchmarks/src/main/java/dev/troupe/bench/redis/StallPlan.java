@@ -38,7 +38,7 @@ public record StallPlan(
     return snapshots * ofSnapshot + ofSnapshot / 2;
   }
 
-  /** What reports tell of it. */
+  /** Describes it for reports. */
   public Map<String, Object> figures() {
     Map<String, Object> figures = new LinkedHashMap<>();
     figures.put("elements", elements);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
-/** What {@link StallBench} has measured. */
+/** The figures of a {@link StallBench}. */
 public final class Stalls {
 
   /**

@@ -50,9 +50,14 @@ enum Algebra {
   }
 
   private static List<Element> union(Execution c, List<Members> sets) throws CommandException {
-    c.charge(sets.stream().mapToLong(Members::size).sum(), Effort.LOOKUP);
+
     Map<ByteBuffer, Element> all = new LinkedHashMap<>();
-    sets.forEach(set -> set.elements().forEach(e -> all.putIfAbsent(ByteBuffer.wrap(e.name()), e)));
+    for (Members set : sets) {
+      for (Element member : set.elements()) {
+        c.charge(Effort.on(member, Effort.LOOKUP));
+        all.putIfAbsent(ByteBuffer.wrap(member.name()), member);
+      }
+    }
     return new ArrayList<>(all.values());
   }
 
@@ -66,7 +71,7 @@ enum Algebra {
       Element member = all.next();
       boolean wanted = true;
       for (int i = 0; wanted && i < sets.size(); i++) {
-        c.charge(i == walked ? 1 : Effort.LOOKUP);
+        c.charge(i == walked ? 1 : Effort.on(member, Effort.LOOKUP));
         wanted = i == walked || (sets.get(i).find(member.name()) != null) == present;
       }
       if (wanted) {

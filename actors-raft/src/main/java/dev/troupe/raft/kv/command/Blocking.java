@@ -19,6 +19,11 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public final class Blocking {
+  /** A reply may be larger than a log entry. */
+  private static final long PUSH_BYTES = 256 << 10;
+
+  private static final long WORD_OVERHEAD = 32;
+
   private final long timeoutMillis;
   private final boolean lowEnd;
   private final List<byte[]> keys;
@@ -126,22 +131,40 @@ public final class Blocking {
     }
   }
 
-  /** The command that puts back what a reply has taken, for a client that is gone. */
-  public Optional<byte[]> giveBack(byte[] reply) {
+  /**
+   * The commands that put back what a reply has taken, for a client that is gone; in their order.
+   */
+  public List<byte[]> giveBack(byte[] reply) {
     if (!command.command().has(Command.Trait.FIRST_KEY) || reply[0] != '*' || Resp.isNull(reply)) {
-      return Optional.empty();
+      return List.of();
     }
-    List<byte[]> words = ReplyWalk.texts(reply);
-    byte[] key = Databases.qualify(Databases.of(keys.get(0)), words.remove(0));
+    List<byte[]> taken = ReplyWalk.texts(reply);
+    byte[] key = Databases.qualify(Databases.of(keys.get(0)), taken.remove(0));
     // The last item goes back first, and a score before its member.
-    Collections.reverse(words);
-    words.add(0, key);
-    if (isOfLists()) {
-      return Optional.of(
-          command.sibling(lowEnd ? "lpush" : "rpush", words.toArray(byte[][]::new)).encode());
+    Collections.reverse(taken);
+    int step = isOfLists() ? 1 : 2;
+    List<byte[]> commands = new ArrayList<>();
+    long bytes = 0;
+    int from = 0;
+    for (int at = 0; at < taken.size(); at += step) {
+      long more = WORD_OVERHEAD + taken.get(at + step - 1).length;
+      if (at > from && bytes + more > PUSH_BYTES) {
+        commands.add(push(key, taken.subList(from, at)));
+        from = at;
+        bytes = 0;
+      }
+      bytes += more;
     }
-    words.add(1, ascii("nx"));
-    return Optional.of(command.sibling("zadd", words.toArray(byte[][]::new)).encode());
+    commands.add(push(key, taken.subList(from, taken.size())));
+    return commands;
+  }
+
+  private byte[] push(byte[] key, List<byte[]> elements) {
+    List<byte[]> words = new ArrayList<>(isOfLists() ? List.of(key) : List.of(key, ascii("nx")));
+    words.addAll(elements);
+    return command
+        .sibling(!isOfLists() ? "zadd" : lowEnd ? "lpush" : "rpush", words.toArray(byte[][]::new))
+        .encode();
   }
 
   private boolean isOfLists() {

@@ -1,6 +1,7 @@
 package dev.troupe.raft.kv.command;
 
 import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.value.Element;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -15,7 +16,15 @@ public final class Effort {
   static final int LOOKUP = 15;
   static final int CHANGE = 30;
 
+  /** To hash so many bytes of a name takes one unit. */
+  private static final int BYTES_PER_UNIT = 16;
+
   private long spent;
+
+  /** The work of one step, such as {@link #LOOKUP}, that reads the name of a stored member. */
+  static long on(Element member, int step) {
+    return (long) step + member.name().length / BYTES_PER_UNIT;
+  }
 
   public void reset() {
     spent = 0;

@@ -8,7 +8,6 @@ import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.HashValue;
 import dev.troupe.raft.kv.value.Members;
-import dev.troupe.raft.kv.value.Scores;
 import dev.troupe.raft.kv.value.SetValue;
 import dev.troupe.raft.kv.value.SortedSetValue;
 import dev.troupe.raft.kv.value.Unordered;
@@ -124,7 +123,7 @@ final class MemberCommands {
     for (Element e : found) {
       reply.bulk(e.name());
       if (pairs) {
-        reply.bulk(e.value() != null ? e.value() : Scores.text(e.score()).getBytes(ISO_8859_1));
+        reply.bulk(e.value() != null ? e.value() : reply.text(e.score()).getBytes(ISO_8859_1));
       }
     }
     return reply.done();

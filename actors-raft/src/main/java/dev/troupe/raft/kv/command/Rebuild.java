@@ -23,7 +23,7 @@ public final class Rebuild {
   /** The fragments of a key must come in their order. */
   public static List<byte[][]> commands(byte[] key, Fragment fragment) {
     if (fragment.empty() instanceof StreamValue stream) {
-      return ofStream(key, fragment, stream.lastId());
+      return ofStream(key, fragment, stream);
     }
     ValueType type = fragment.empty().type();
     String name =
@@ -47,7 +47,7 @@ public final class Rebuild {
     return List.<byte[][]>of(words.toArray(byte[][]::new));
   }
 
-  private static List<byte[][]> ofStream(byte[] key, Fragment fragment, StreamId last) {
+  private static List<byte[][]> ofStream(byte[] key, Fragment fragment, StreamValue stream) {
     List<byte[][]> commands = new ArrayList<>();
     for (Element entry : fragment.elements()) {
       List<byte[]> words =
@@ -60,7 +60,14 @@ public final class Rebuild {
           new byte[][] {ascii("XADD"), key, ascii("MAXLEN"), ascii("0"), ascii("0-1"), {}, {}});
     }
     if (fragment.isLast()) {
-      commands.add(new byte[][] {ascii("XSETID"), key, ascii(last.toString())});
+      commands.add(
+          new byte[][] {
+            ascii("XSETID"),
+            key,
+            ascii(stream.lastId().toString()),
+            ascii("MAXDELETEDID"),
+            ascii(stream.lastDeleted().toString())
+          });
     }
     return commands;
   }

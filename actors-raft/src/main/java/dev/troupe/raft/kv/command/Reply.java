@@ -12,7 +12,8 @@ import java.util.List;
 /** Builds a reply in RESP3, and refuses one that grows too large before it is made. */
 final class Reply {
   private static final int WORK_PER_ELEMENT = 2;
-  private static final int WORK_PER_FRACTION = 100;
+  private static final int WORK_PER_SCORE = 6;
+  private static final int WORK_PER_LONG_FRACTION = 60;
   private static final int BYTES_PER_WORK = 32;
 
   private final long room;
@@ -49,9 +50,15 @@ final class Reply {
   }
 
   Reply score(double score) throws CommandException {
+    return raw(("," + text(score) + "\r\n").getBytes(ISO_8859_1));
+  }
+
+  String text(double score) throws CommandException {
     effort.charge(
-        Scores.isWhole(score) ? 0 : WORK_PER_FRACTION + 2L * Math.abs(Math.getExponent(score)));
-    return raw(("," + Scores.text(score) + "\r\n").getBytes(ISO_8859_1));
+        Scores.isQuick(score)
+            ? WORK_PER_SCORE
+            : WORK_PER_LONG_FRACTION + Math.abs(Math.getExponent(score)));
+    return Scores.text(score);
   }
 
   /** The names of the elements, behind a head that the caller has added. */

@@ -100,9 +100,10 @@ final class SetCommands {
     List<Element> taken = MemberCommands.sample(c, before, count);
     Unordered after = SetValue.EMPTY;
     if (taken.size() < before.size() || before.isEmpty()) {
-      c.charge(taken.size(), Effort.CHANGE);
+
       after = before;
       for (Element member : taken) {
+        c.charge(Effort.on(member, Effort.CHANGE));
         after = after.without(member.name());
       }
     }

@@ -119,9 +119,10 @@ final class SortedSetAlgebra {
                 .sorted(Comparator.comparingInt(i -> sets.get(i).size()))
                 .toList();
     List<Element> names = operation.members(c, sets, Long.MAX_VALUE);
-    c.charge(names.size(), Effort.CHANGE + order.size() * Effort.LOOKUP);
+
     List<Element> members = new ArrayList<>();
     for (Element member : names) {
+      c.charge(Effort.on(member, Effort.CHANGE) + order.size() * Effort.on(member, Effort.LOOKUP));
       members.add(Element.scored(member.name(), score(member.name(), order)));
     }
     return members;

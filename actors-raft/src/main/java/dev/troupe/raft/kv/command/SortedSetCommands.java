@@ -22,6 +22,9 @@ final class SortedSetCommands {
 
   private static final List<Option> OPTIONS = List.of(Option.values());
 
+  /** Members of one score are compared by their names. */
+  private static final int COMPARED_BYTES_PER_WORK = 1_024;
+
   private SortedSetCommands() {}
 
   static void declare(Declarations d) {
@@ -206,9 +209,11 @@ final class SortedSetCommands {
   }
 
   static void remove(Execution c, int key, SortedSetValue set, Span ranks) throws CommandException {
+    long comparisons =
+        3 * Math.min(set.size(), (long) ranks.size() * SortedSetValue.WALK_PER_REMOVAL);
     c.charge(
         ranks.size()
-            + 3 * Math.min(set.size(), (long) ranks.size() * SortedSetValue.WALK_PER_REMOVAL));
+            + comparisons * (1 + set.bytes() / (1 + set.size()) / COMPARED_BYTES_PER_WORK));
     c.update(key, set, set.without(ranks.from(), ranks.to()));
   }
 

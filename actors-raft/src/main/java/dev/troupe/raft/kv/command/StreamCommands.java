@@ -4,6 +4,7 @@ import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.value.StreamId;
 import dev.troupe.raft.kv.value.StreamValue;
+import java.util.Collections;
 import java.util.List;
 
 /** The commands that change streams. New ids come from log time. */
@@ -80,7 +81,13 @@ final class StreamCommands {
     StreamValue after = before;
     for (int i = 2; i < c.count(); i++) {
       StreamId id = StreamIds.parse(c.excerpt(i), 0);
-      after = after.without(after.countBelow(id, false), after.countBelow(id, true));
+      int at = after.countBelow(id, false);
+      if (after.countBelow(id, true) > at) {
+        after =
+            after
+                .without(at, at + 1)
+                .withLastDeleted(Collections.max(List.of(id, after.lastDeleted())));
+      }
     }
     return removed(c, before, after);
   }
@@ -90,10 +97,11 @@ final class StreamCommands {
     return Resp.integer(before.size() - after.size());
   }
 
-  /** Its options are checked and dropped: only XINFO and consumer groups would show them. */
+  /** ENTRIESADDED is checked and dropped: only XINFO and consumer groups would show it. */
   private static byte[] setId(Execution c) throws CommandException {
     StreamId id = StreamIds.parse(c.excerpt(2), 0);
     long added = Long.MAX_VALUE;
+    StreamId deleted = StreamId.MIN;
     for (int i = 3; i < c.count(); i += 2) {
       if (i + 1 == c.count()) {
         throw CommandException.syntax();
@@ -102,7 +110,7 @@ final class StreamCommands {
         if (added < 0) {
           throw new CommandException("ERR entries_added must be positive");
         }
-      } else if (id.compareTo(StreamIds.parse(c.excerpt(i + 1), 0)) < 0) {
+      } else if (id.compareTo(deleted = StreamIds.parse(c.excerpt(i + 1), 0)) < 0) {
         throw new CommandException(
             "ERR The ID specified in XSETID is smaller than the provided max_deleted_entry_id");
       }
@@ -110,6 +118,9 @@ final class StreamCommands {
     StreamValue stream = c.stream(1);
     if (stream == null) {
       throw new CommandException("ERR no such key");
+    } else if (id.compareTo(stream.lastDeleted()) < 0) {
+      throw new CommandException(
+          "ERR The ID specified in XSETID is smaller than current max_deleted_entry_id");
     } else if (stream.countBelow(id, true) < stream.size()) {
       throw new CommandException(
           "ERR The ID specified in XSETID is smaller than the target stream top item");
@@ -118,7 +129,12 @@ final class StreamCommands {
       throw new CommandException(
           "ERR The entries_added specified in XSETID is smaller than the target stream length");
     }
-    c.update(1, stream, stream.withLastId(id));
+    c.update(
+        1,
+        stream,
+        stream
+            .withLastId(id)
+            .withLastDeleted(deleted.equals(StreamId.MIN) ? stream.lastDeleted() : deleted));
     return Resp.OK;
   }
 }

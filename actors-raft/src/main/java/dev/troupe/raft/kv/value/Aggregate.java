@@ -38,7 +38,10 @@ public abstract sealed class Aggregate permits ListValue, Members, StreamValue {
       case SET -> new SetValue(Tree.EMPTY, 0, marks[0]);
       case HASH -> new HashValue(Tree.EMPTY, 0, marks[0]);
       case ZSET -> SortedSetValue.EMPTY;
-      case STREAM -> StreamValue.EMPTY.withLastId(new StreamId(marks[0], marks[1]));
+      case STREAM ->
+          StreamValue.EMPTY
+              .withLastId(new StreamId(marks[0], marks[1]))
+              .withLastDeleted(new StreamId(marks[2], marks[3]));
       case STRING -> throw new IllegalArgumentException("a string has no elements");
     };
   }

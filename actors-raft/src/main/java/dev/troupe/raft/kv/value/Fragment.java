@@ -34,6 +34,7 @@ public record Fragment(Aggregate empty, int from, int total, List<Element> eleme
   private static final int MOST_BYTES = 256 << 10;
 
   private static final int MOST_ELEMENTS = 8_192;
+  private static final int MOST_MARKS = 4;
 
   public static Fragment whole(Aggregate value) {
     return new Fragment(value.emptied(), 0, value.size(), value.elements());
@@ -114,7 +115,7 @@ public record Fragment(Aggregate empty, int from, int total, List<Element> eleme
     for (int i = 0; i < marks.length; i++) {
       marks[i] = in.readLong();
     }
-    return Aggregate.empty(type, Arrays.copyOf(marks, 2));
+    return Aggregate.empty(type, Arrays.copyOf(marks, MOST_MARKS));
   }
 
   public byte[] toBytes() {

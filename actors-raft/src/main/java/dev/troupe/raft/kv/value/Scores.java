@@ -34,8 +34,23 @@ public final class Scores {
     return Double.NaN;
   }
 
-  /** True if it is printed as an integer, which is quick. */
-  public static boolean isWhole(double score) {
+  /** True if it is printed without a search for its digits. */
+  public static boolean isQuick(double score) {
+    return isWhole(score) || Double.isInfinite(score) || decimals(Math.abs(score)) > 0;
+  }
+
+  /** The fewest decimals that give the number with up to 15 digits; 0 if there are none. */
+  private static int decimals(double score) {
+    double scale = 10;
+    for (int decimals = 1; decimals <= 15 && score * scale < 1e15; decimals++, scale *= 10) {
+      if (Math.rint(score * scale) / scale == score) {
+        return decimals;
+      }
+    }
+    return 0;
+  }
+
+  private static boolean isWhole(double score) {
     return Math.abs(score) <= 0x1p62 && score == Math.rint(score);
   }
 
@@ -62,6 +77,10 @@ public final class Scores {
   }
 
   private static BigDecimal shortest(double score) {
+    int decimals = decimals(score);
+    if (decimals > 0) {
+      return BigDecimal.valueOf(Math.round(score * StrictMath.pow(10, decimals)), decimals);
+    }
     BigDecimal exact = new BigDecimal(score);
     // A normal double keeps 15 digits, so fewer come out as trailing zeros.
     for (int digits = score < Double.MIN_NORMAL ? 1 : 15; ; digits++) {

@@ -9,13 +9,16 @@ import org.apache.pekko.annotation.InternalApi;
 /** A stream. Unlike other collections it stays when it is empty, and remembers its last id. */
 @InternalApi
 public final class StreamValue extends Aggregate {
-  public static final StreamValue EMPTY = new StreamValue(Tree.EMPTY, 0, StreamId.MIN);
+  public static final StreamValue EMPTY =
+      new StreamValue(Tree.EMPTY, 0, StreamId.MIN, StreamId.MIN);
 
   private final StreamId lastId;
+  private final StreamId lastDeleted;
 
-  private StreamValue(Tree tree, long bytes, StreamId lastId) {
+  private StreamValue(Tree tree, long bytes, StreamId lastId, StreamId lastDeleted) {
     super(tree, bytes);
     this.lastId = lastId;
+    this.lastDeleted = lastDeleted;
   }
 
   /** An entry with its fields and values, in turn. */
@@ -44,7 +47,9 @@ public final class StreamValue extends Aggregate {
 
   @Override
   long[] marks() {
-    return new long[] {lastId.millis(), lastId.sequence()};
+    return new long[] {
+      lastId.millis(), lastId.sequence(), lastDeleted.millis(), lastDeleted.sequence()
+    };
   }
 
   public StreamId lastId() {
@@ -52,7 +57,16 @@ public final class StreamValue extends Aggregate {
   }
 
   public StreamValue withLastId(StreamId id) {
-    return new StreamValue(tree, bytesAfter(0, 0, List.of()), id);
+    return new StreamValue(tree, bytesAfter(0, 0, List.of()), id, lastDeleted);
+  }
+
+  /** The highest id that XDEL has removed. The last id cannot be set below it. */
+  public StreamId lastDeleted() {
+    return lastDeleted;
+  }
+
+  public StreamValue withLastDeleted(StreamId id) {
+    return new StreamValue(tree, bytesAfter(0, 0, List.of()), lastId, id);
   }
 
   /** Counts the entries with a lower id, and if asked also the one with this id. */
@@ -66,11 +80,12 @@ public final class StreamValue extends Aggregate {
     return from == to
         ? this
         : new StreamValue(
-            tree.splice(from, to, List.of()), bytesAfter(from, to, List.of()), lastId);
+            tree.splice(from, to, List.of()), bytesAfter(from, to, List.of()), lastId, lastDeleted);
   }
 
   @Override
   public StreamValue extend(List<Element> next) {
-    return new StreamValue(tree.splice(size(), size(), next), bytesAfter(0, 0, next), lastId);
+    return new StreamValue(
+        tree.splice(size(), size(), next), bytesAfter(0, 0, next), lastId, lastDeleted);
   }
 }

@@ -73,23 +73,31 @@ public final class Hub {
 
   /** Puts back what a command has taken for a client that is gone. */
   public void giveBack(Blocking command, byte[] reply) {
-    loop.execute(
-        () -> command.giveBack(reply).ifPresent(push -> giveBack(push, GIVE_BACK_ATTEMPTS)));
+    loop.execute(() -> giveBack(command.giveBack(reply), GIVE_BACK_ATTEMPTS));
   }
 
-  private void giveBack(byte[] push, int attempts) {
+  private void giveBack(List<byte[]> pushes, int attempts) {
+    if (pushes.isEmpty()) {
+      return;
+    }
+    Runnable next = () -> giveBack(pushes.subList(1, pushes.size()), GIVE_BACK_ATTEMPTS);
     Consumer<Object> lost =
-        why -> LOG.warn("An element that was taken for a vanished client may be lost: {}", why);
+        why -> {
+          LOG.warn("Elements that were taken for a vanished client may be lost: {}", why);
+          next.run();
+        };
     calls.ask(
-        push,
+        pushes.get(0),
         reply -> {
           if (reply[0] == '-') {
             lost.accept(new String(reply, UTF_8).strip());
+          } else {
+            next.run();
           }
         },
         failure -> {
           if (failure.certainlyNotExecuted() && attempts > 1) {
-            loop.after(StoreCalls.RETRY_MILLIS, () -> giveBack(push, attempts - 1));
+            loop.after(StoreCalls.RETRY_MILLIS, () -> giveBack(pushes, attempts - 1));
           } else {
             lost.accept(failure);
           }

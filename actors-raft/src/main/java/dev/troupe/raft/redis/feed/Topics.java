@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.Glob;
 import dev.troupe.raft.kv.Resp;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -41,15 +41,31 @@ public final class Topics {
             topic, (same, all) -> all.remove(subscriber) && all.isEmpty() ? null : all);
   }
 
-  public Set<Topic> channels() {
-    return Collections.unmodifiableSet(channels.keySet());
+  public int channels() {
+    return channels.size();
+  }
+
+  /** The subscribers of each topic that a question of the {@link Census} is about. */
+  public Map<String, Long> count(List<String> question) {
+    Stream<Topic> topics =
+        switch (question.get(0)) {
+          case Census.NUMSUB ->
+              question.stream().skip(1).distinct().map(name -> new Topic(name, false));
+          case Census.CHANNELS -> {
+            Glob glob = new Glob(question.get(1).getBytes(ISO_8859_1));
+            yield channels.keySet().stream().filter(topic -> glob.matches(topic.bytes()));
+          }
+          default -> patterns.keySet().stream();
+        };
+    return topics.collect(
+        Collectors.toMap(Topic::name, topic -> (long) subscribers(topic), Math::max));
   }
 
   public int patterns() {
     return patterns.size();
   }
 
-  public int subscribers(Topic topic) {
+  private int subscribers(Topic topic) {
     return of(topic).size();
   }
 

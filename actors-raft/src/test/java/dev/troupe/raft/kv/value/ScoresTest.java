@@ -3,6 +3,7 @@ package dev.troupe.raft.kv.value;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,17 @@ class ScoresTest {
   @ValueSource(strings = {"", " 1", "1 ", "1d", "nan", "1e999", "1e-999", ".", "1e", "--1"})
   void refuses(String text) {
     assertThat(Scores.parse(text.getBytes(UTF_8))).isNaN();
+  }
+
+  @Test
+  void aShortDecimalKeepsItsDigits() {
+    Random random = new Random(1);
+    random
+        .longs(20_000, 1, 1_000_000_000_000_000L)
+        .mapToObj(
+            digits ->
+                BigDecimal.valueOf(digits, random.nextInt(7)).stripTrailingZeros().toPlainString())
+        .forEach(text -> assertThat(Scores.text(Double.parseDouble(text))).isEqualTo(text));
   }
 
   @Test
