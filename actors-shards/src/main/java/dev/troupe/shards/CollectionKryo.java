@@ -20,30 +20,30 @@ import dev.troupe.raft.kv.value.StreamValue;
 final class CollectionKryo implements KryoModule {
   @Override
   public int firstId() {
-    return 70_900;
+    return 70_850;
   }
 
   @Override
   public int lastId() {
-    return 70_979;
+    return 70_879;
   }
 
   @Override
   public void register(KryoTable table) {
-    table.add(70_900, ListValue.class, new AsFragment<>());
-    table.add(70_901, SetValue.class, new AsFragment<>());
-    table.add(70_902, SortedSetValue.class, new AsFragment<>());
-    table.add(70_903, HashValue.class, new AsFragment<>());
-    table.add(70_904, StreamValue.class, new AsFragment<>());
-    table.add(70_905, ShardMessage.HoldsCollections.class);
-    table.add(70_906, ShardMessage.Trial.class);
-    table.add(70_907, ShardMessage.Tried.class);
-    table.add(70_908, ShardMessage.Effect.class);
-    table.add(70_909, ShardMessage.DecideTried.class);
-    table.add(70_910, TrialRules.Held.class);
-    table.add(70_911, ShardMessage.ReadElements.class);
-    table.add(70_912, ShardMessage.Elements.class);
-    table.add(70_913, ShardMessage.InstallElements.class);
+    table.add(70_850, ListValue.class, new AsFragment<>());
+    table.add(70_851, SetValue.class, new AsFragment<>());
+    table.add(70_852, SortedSetValue.class, new AsFragment<>());
+    table.add(70_853, HashValue.class, new AsFragment<>());
+    table.add(70_854, StreamValue.class, new AsFragment<>());
+    table.add(70_855, ShardMessage.HoldsCollections.class);
+    table.add(70_856, ShardMessage.Trial.class);
+    table.add(70_857, ShardMessage.Tried.class);
+    table.add(70_858, ShardMessage.Effect.class);
+    table.add(70_859, ShardMessage.DecideTried.class);
+    table.add(70_860, TrialRules.Held.class);
+    table.add(70_861, ShardMessage.ReadElements.class);
+    table.add(70_862, ShardMessage.Elements.class);
+    table.add(70_863, ShardMessage.InstallElements.class);
   }
 
   private static final class AsFragment<T extends Aggregate> extends Serializer<T> {

@@ -12,7 +12,7 @@ final class HostingKryo implements KryoModule {
 
   @Override
   public int lastId() {
-    return 70_899;
+    return 70_849;
   }
 
   @Override

@@ -22,8 +22,8 @@ final class StoreKryo implements KryoModule {
     table.add(696, StoreReport.class);
     table.add(697, StoreVersion.class);
     table.add(698, KvUsage.Figures.class);
-    table.continueIn(70_980, 70_999);
-    table.add(70_980, ClusterCensus.Ask.class);
-    table.add(70_981, ClusterCensus.Counts.class);
+    table.continueIn(70_880, 70_899);
+    table.add(70_880, ClusterCensus.Ask.class);
+    table.add(70_881, ClusterCensus.Counts.class);
   }
 }

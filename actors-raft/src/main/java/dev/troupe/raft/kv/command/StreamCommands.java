@@ -110,7 +110,10 @@ final class StreamCommands {
         if (added < 0) {
           throw new CommandException("ERR entries_added must be positive");
         }
-      } else if (id.compareTo(deleted = StreamIds.parse(c.excerpt(i + 1), 0)) < 0) {
+      } else {
+        deleted = StreamIds.parse(c.excerpt(i + 1), 0);
+      }
+      if (id.compareTo(deleted) < 0) {
         throw new CommandException(
             "ERR The ID specified in XSETID is smaller than the provided max_deleted_entry_id");
       }
