@@ -29,6 +29,9 @@ public record KeySpec(int first, int last, int countAt) {
 
   /** A wrong count names no keys; the action then fails before it uses any. */
   public int[] positions(Words c) {
+    if (equals(ONE)) {
+      return new int[] {1};
+    }
     IntStream fixed =
         first == 0
             ? IntStream.empty()

@@ -35,8 +35,8 @@ public abstract sealed class Aggregate permits ListValue, Members, StreamValue {
   static Aggregate empty(ValueType type, long[] marks) {
     return switch (type) {
       case LIST -> ListValue.EMPTY;
-      case SET -> new SetValue(Tree.EMPTY, 0, marks[0]);
-      case HASH -> new HashValue(Tree.EMPTY, 0, marks[0]);
+      case SET -> new SetValue(Tree.BY_NAME, 0, marks[0]);
+      case HASH -> new HashValue(Tree.BY_NAME, 0, marks[0]);
       case ZSET -> SortedSetValue.EMPTY;
       case STREAM ->
           StreamValue.EMPTY

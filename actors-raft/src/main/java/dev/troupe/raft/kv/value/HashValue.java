@@ -5,7 +5,7 @@ import org.apache.pekko.annotation.InternalApi;
 /** A hash. */
 @InternalApi
 public final class HashValue extends Unordered {
-  public static final HashValue EMPTY = new HashValue(Tree.EMPTY, 0, 0);
+  public static final HashValue EMPTY = new HashValue(Tree.BY_NAME, 0, 0);
 
   HashValue(Tree tree, long bytes, long nextPlace) {
     super(tree, bytes, nextPlace);

@@ -35,7 +35,7 @@ public abstract sealed class Members extends Aggregate permits Unordered, Sorted
   /** The index in {@link #byName}, or the complement of where the name belongs. */
   final int locate(Element wanted) {
     Tree names = byName();
-    int at = names.count(e -> Element.BY_NAME.compare(e, wanted) < 0);
+    int at = names.rank(wanted);
     return at < names.size() && Arrays.equals(names.get(at).name(), wanted.name()) ? at : ~at;
   }
 

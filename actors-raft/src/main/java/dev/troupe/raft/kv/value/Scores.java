@@ -21,6 +21,13 @@ public final class Scores {
 
   /** NaN if the text is no number, or one beyond the range of a double. */
   public static double parse(byte[] bytes) {
+    long whole = bytes.length == 0 || bytes.length > 15 ? -1 : 0;
+    for (int i = 0; whole >= 0 && i < bytes.length; i++) {
+      whole = bytes[i] >= '0' && bytes[i] <= '9' ? 10 * whole + bytes[i] - '0' : -1;
+    }
+    if (whole >= 0) {
+      return (double) whole;
+    }
     String text = bytes.length > LONGEST ? "" : new String(bytes, ISO_8859_1);
     if (DECIMAL.matcher(text).matches()) {
       double value = Double.parseDouble(text);

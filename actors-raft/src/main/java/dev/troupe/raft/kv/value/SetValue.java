@@ -11,7 +11,7 @@ import org.apache.pekko.annotation.InternalApi;
 /** A set. */
 @InternalApi
 public final class SetValue extends Unordered {
-  public static final SetValue EMPTY = new SetValue(Tree.EMPTY, 0, 0);
+  public static final SetValue EMPTY = new SetValue(Tree.BY_NAME, 0, 0);
 
   /** Redis keeps up to so many integers in their order. */
   private static final int MOST_INTEGERS = 512;
@@ -28,7 +28,7 @@ public final class SetValue extends Unordered {
     List<Element> placed = new ArrayList<>(members.size());
     members.forEach(e -> placed.add(new Element(e.name(), null, placed.size(), e.hash())));
     placed.sort(Element.BY_NAME);
-    return new SetValue(Tree.of(placed), Element.bytes(placed), placed.size());
+    return new SetValue(Tree.BY_NAME.append(placed), Element.bytes(placed), placed.size());
   }
 
   @Override

@@ -10,7 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
 /** A sorted set: its members by score and name, and once more by name alone. */
 @InternalApi
 public final class SortedSetValue extends Members {
-  public static final SortedSetValue EMPTY = new SortedSetValue(Tree.EMPTY, Tree.EMPTY, 0);
+  public static final SortedSetValue EMPTY = new SortedSetValue(Tree.BY_SCORE, Tree.BY_NAME, 0);
 
   public static final Comparator<Element> BY_SCORE =
       (a, b) ->
@@ -45,7 +45,7 @@ public final class SortedSetValue extends Members {
 
   /** The index of one of its members in {@link #elements}. */
   public int rank(Element member) {
-    return tree.count(e -> BY_SCORE.compare(e, member) < 0);
+    return tree.rank(member);
   }
 
   /** Counts the members with a lower score, and if asked also those with this one. */
@@ -75,7 +75,7 @@ public final class SortedSetValue extends Members {
     }
     int old = rank(names.get(at));
     Tree rest = tree.splice(old, old + 1, List.of());
-    int rank = rest.count(e -> BY_SCORE.compare(e, member) < 0);
+    int rank = rest.rank(member);
     return new SortedSetValue(
         rest.splice(rank, rank, added),
         names.splice(at, at + 1, added),
@@ -102,13 +102,13 @@ public final class SortedSetValue extends Members {
       Element first = tree.get(from);
       Element last = tree.get(to - 1);
       left =
-          Tree.of(
+          Tree.BY_NAME.append(
               names.view().stream()
                   .filter(e -> BY_SCORE.compare(e, first) < 0 || BY_SCORE.compare(e, last) > 0)
                   .toList());
     } else {
       for (Element member : elements().subList(from, to)) {
-        int at = left.count(e -> Element.BY_NAME.compare(e, member) < 0);
+        int at = left.rank(member);
         left = left.splice(at, at + 1, List.of());
       }
     }
@@ -120,10 +120,10 @@ public final class SortedSetValue extends Members {
   public SortedSetValue extend(List<Element> next) {
     Tree all = names;
     if (isEmpty()) {
-      all = Tree.of(sorted(next, Element.BY_NAME));
+      all = Tree.BY_NAME.append(sorted(next, Element.BY_NAME));
     } else {
       for (Element member : next) {
-        int at = all.count(e -> Element.BY_NAME.compare(e, member) < 0);
+        int at = all.rank(member);
         all = all.splice(at, at, List.of(member));
       }
     }

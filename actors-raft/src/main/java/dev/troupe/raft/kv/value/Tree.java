@@ -11,7 +11,21 @@ import java.util.function.Predicate;
  * history, and differs between members, so no result may depend on it.
  */
 final class Tree {
-  static final Tree EMPTY = new Tree(new Object[0], null);
+  static final Tree EMPTY = new Tree(null, new Object[0], null, null);
+  static final Tree BY_NAME = new Tree(Order.NAME, new Object[0], null, new long[0]);
+  static final Tree BY_SCORE = new Tree(Order.SCORE, new Object[0], null, new long[0]);
+
+  /** A sorted tree keeps a number for each item, since to look at an element is a cache miss. */
+  private enum Order {
+    NAME,
+    SCORE;
+
+    long key(Element e) {
+      return this == NAME
+          ? Integer.toUnsignedLong(e.hash())
+          : e.number() ^ ((e.number() >> 63) >>> 1);
+    }
+  }
 
   private static final int MOST = 32;
   private static final int LEAST = MOST / 4;
@@ -22,16 +36,24 @@ final class Tree {
   /** The number of elements up to the end of each child; null in a leaf. */
   private final int[] ends;
 
+  /** Null if only positions count. */
+  private final Order order;
+
+  /** Of the last element of each item; null without an order. */
+  private final long[] keys;
+
   private final Element last;
 
-  private Tree(Object[] items, int[] ends) {
+  private Tree(Order order, Object[] items, int[] ends, long[] keys) {
+    this.order = order;
+    this.keys = keys;
     this.items = items;
     this.ends = ends;
     this.last = items.length == 0 ? null : lastOf(items.length - 1);
   }
 
-  static Tree of(List<Element> elements) {
-    return EMPTY.splice(0, 0, elements);
+  Tree append(List<Element> elements) {
+    return splice(size(), size(), elements);
   }
 
   int size() {
@@ -64,13 +86,34 @@ final class Tree {
     return ends == null ? low : start(low) + child(low).count(isBefore);
   }
 
+  /** Counts the elements that come before one in this tree's order, which ends with the names. */
+  int rank(Element wanted) {
+    long key = order.key(wanted);
+    int low = 0;
+    int high = items.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (keys[middle] < key
+          || (keys[middle] == key
+              && Arrays.compareUnsigned(lastOf(middle).name(), wanted.name()) < 0)) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    if (low == items.length) {
+      return size();
+    }
+    return ends == null ? low : start(low) + child(low).rank(wanted);
+  }
+
   /** Replaces the elements from one index up to, and without, another. */
   Tree splice(int from, int to, List<Element> elements) {
     Object[] level = replace(from, to, elements.toArray());
     while (level.length > 1) {
       level = nodes(level);
     }
-    Tree root = level.length == 0 ? EMPTY : (Tree) level[0];
+    Tree root = level.length == 0 ? node(level) : (Tree) level[0];
     while (root.ends != null && root.items.length == 1) {
       root = root.child(0);
     }
@@ -80,7 +123,10 @@ final class Tree {
   /** Returns trees of this one's height. */
   private Object[] replace(int from, int to, Object[] elements) {
     if (ends == null) {
-      return nodes(spliced(items, from, to, elements));
+      Object[] all = spliced(items, from, to, elements);
+      return order == null || all.length == 0 || all.length > MOST
+          ? nodes(all)
+          : new Object[] {new Tree(order, all, null, splicedKeys(from, to, elements))};
     }
     int first = childAt(from);
     int end = 1 + Math.max(first, childAt(to - 1));
@@ -102,24 +148,38 @@ final class Tree {
         : nodes(spliced(items, first, end, middle));
   }
 
+  private long[] splicedKeys(int from, int to, Object[] elements) {
+    long[] all = Arrays.copyOf(keys, keys.length - (to - from) + elements.length);
+    System.arraycopy(keys, to, all, from + elements.length, keys.length - to);
+    for (int i = 0; i < elements.length; i++) {
+      all[from + i] = order.key((Element) elements[i]);
+    }
+    return all;
+  }
+
   /** The usual case, which need not look at the other children. */
   private Tree withChild(int at, Tree child) {
     Object[] children = items.clone();
     children[at] = child;
-    int[] counts = ends.clone();
     int more = child.size() - (ends[at] - start(at));
-    for (int i = at; i < counts.length; i++) {
+    int[] counts = more == 0 ? ends : ends.clone();
+    for (int i = at; more != 0 && i < counts.length; i++) {
       counts[i] += more;
     }
-    return new Tree(children, counts);
+    long[] lasts = keys;
+    if (order != null && keys[at] != child.keys[child.keys.length - 1]) {
+      lasts = keys.clone();
+      lasts[at] = child.keys[child.keys.length - 1];
+    }
+    return new Tree(order, children, counts, lasts);
   }
 
-  private static Object[] merge(Tree left, Tree right) {
+  private Object[] merge(Tree left, Tree right) {
     return nodes(spliced(right.items, 0, 0, left.items));
   }
 
   /** Divides elements, or trees, evenly among as few nodes as can hold them. */
-  private static Object[] nodes(Object[] items) {
+  private Object[] nodes(Object[] items) {
     Object[] nodes = new Object[(items.length + MOST - 1) / MOST];
     for (int i = 0; i < nodes.length; i++) {
       int from = (int) ((long) items.length * i / nodes.length);
@@ -129,13 +189,17 @@ final class Tree {
     return nodes;
   }
 
-  private static Tree node(Object[] items) {
-    int[] ends = items[0] instanceof Tree ? new int[items.length] : null;
+  private Tree node(Object[] items) {
+    int[] ends = items.length > 0 && items[0] instanceof Tree ? new int[items.length] : null;
     for (int i = 0, sum = 0; ends != null && i < ends.length; i++) {
       sum += ((Tree) items[i]).size();
       ends[i] = sum;
     }
-    return new Tree(items, ends);
+    long[] lasts = order == null ? null : new long[items.length];
+    for (int i = 0; lasts != null && i < lasts.length; i++) {
+      lasts[i] = order.key(items[i] instanceof Tree child ? child.last : (Element) items[i]);
+    }
+    return new Tree(order, items, ends, lasts);
   }
 
   private static Object[] spliced(Object[] items, int from, int to, Object[] middle) {

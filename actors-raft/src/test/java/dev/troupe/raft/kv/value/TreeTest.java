@@ -56,7 +56,7 @@ class TreeTest {
     for (int step = 0; step < 5_000; step++) {
       String name = "m" + random.nextInt(2_000);
       if (random.nextInt(200) > 0) {
-        model.put(name, Element.scored(name.getBytes(UTF_8), random.nextInt(50)));
+        model.put(name, Element.scored(name.getBytes(UTF_8), random.nextInt(-25, 25) / 2.0));
         set = set.with(model.get(name));
       } else {
         int from = random.nextInt(set.size() + 1);
