@@ -293,6 +293,8 @@ class CollectionsAcrossGroupsTest extends StoreScene {
   void theFirstTransactionOfAGroupPublishes() {
     divide();
     ask(Said.multi(Said.command("publish " + A + " one"), Said.command("publish " + B + " two")));
+    pass(100); // the client does not wait for the participant
+
     assertThat(
             Stream.of("kv", "kv2")
                 .map(
