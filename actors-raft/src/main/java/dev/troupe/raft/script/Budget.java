@@ -11,7 +11,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class Budget {
   static final long STEPS = 1_000_000;
   static final long BYTES = 16 << 20;
-  private static final long WIDE_STEPS = 10_000_000;
+  private static final long WIDE_STEPS = 5_000_000;
   private static final long WIDE_BYTES = 64 << 20;
 
   /** Bounds every recursion, so that a script never reaches the end of the thread's stack. */

@@ -36,6 +36,7 @@ class CollectionCommandsTest {
         "SADD s 10 9 -1;SADD t 9 x;SMEMBERS s;SINTER s t;SDIFFSTORE d s t;SMOVE t s x | :3;:2;[-1, 9, 10];[9];:2;:1",
         "ZADD z 1 a 2 b 2 c;ZADD z GT CH 0 a 3 b;ZRANGE z +inf (1 BYSCORE REV WITHSCORES;ZRANK z b | :3;:1;[b, 3, c, 2];:2",
         "ZADD z 1 a;SADD s a b;ZUNION 2 z s WEIGHTS 2 .5 WITHSCORES;ZPOPMIN z | :1;:2;[b, 0.5, a, 2.5];[a, 1]",
+        "ZADD a 5 m;ZADD b inf m 1 n;ZINTER 2 a b WEIGHTS 1 0 WITHSCORES | :1;:2;[m, 0]",
         "XADD x * f v;XADD x * f w;XREAD STREAMS x 1000000-0 | 1000000-0;1000000-1;[[x, [[1000000-1, [f, w]]]]]",
         "XADD x 5 f v;XTRIM x MAXLEN 0;TYPE x;XADD x 5-* f v | 5-0;:1;+stream;5-1",
         "XADD x 5-1 f v;XDEL x 5-1;XSETID x 1-1 | 5-1;:1;-ERR The ID specified in XSETID is smaller than current max_deleted_entry_id",

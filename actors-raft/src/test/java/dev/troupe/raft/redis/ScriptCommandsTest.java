@@ -70,7 +70,7 @@ class ScriptCommandsTest {
     IntStream.range(0, 20).forEach(i -> ask("SCRIPT", "LOAD", costly + " ".repeat(i)));
     assertThat(client.ask("EXEC"))
         .doesNotStartWith("[-")
-        .endsWith("exceeded the limit of 10000000 steps]");
+        .endsWith("exceeded the limit of 5000000 steps]");
   }
 
   @Test

@@ -97,7 +97,7 @@ final class SortedSetAlgebra {
       aggregate =
           c.is(at + 1, "sum")
               ? (a, b) -> orZero(a + b)
-              : c.either(at + 1, "min", "max") ? Math::min : Math::max;
+              : c.either(at + 1, "min", "max") ? (a, b) -> b < a ? b : a : (a, b) -> b > a ? b : a;
       return at + 2;
     }
     throw CommandException.syntax();
@@ -133,8 +133,12 @@ final class SortedSetAlgebra {
     for (int i : order) {
       Element member = sets.get(i).find(name);
       if (member != null) {
-        double one = orZero(weights[i] * (sets.get(i) instanceof SetValue ? 1 : member.score()));
-        all = Double.isNaN(all) ? one : aggregate.applyAsDouble(all, one);
+        double one = weights[i] * (sets.get(i) instanceof SetValue ? 1 : member.score());
+        // As in Redis, a later infinity times 0 makes the whole sum of an intersection 0.
+        all =
+            Double.isNaN(all)
+                ? orZero(one)
+                : aggregate.applyAsDouble(all, operation == Algebra.INTER ? one : orZero(one));
       }
     }
     return all;
