@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
-/** What INFO tells, by sections; the keyspace section needs the group's counts. */
+/** Renders the reply of INFO; its keyspace section needs the group's counts. */
 final class InfoReply implements Request.Rendering {
 
   /** The version of Redis whose commands and replies were the model. */
