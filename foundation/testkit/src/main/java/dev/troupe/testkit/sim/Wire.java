@@ -1,6 +1,7 @@
 package dev.troupe.testkit.sim;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.serialization.Serialization;
@@ -21,6 +22,7 @@ final class Wire {
 
   private final Serialization serialization;
   private final byte[] ownPath;
+  private final int[] skips = new int[256];
 
   Wire(ActorSystem<?> system) {
     this(SerializationExtension.get(system.classicSystem()), system.name());
@@ -29,6 +31,10 @@ final class Wire {
   Wire(Serialization serialization, String systemName) {
     this.serialization = serialization;
     this.ownPath = ("pekko://" + systemName + "/").getBytes(StandardCharsets.US_ASCII);
+    Arrays.fill(skips, ownPath.length);
+    for (int i = 0; i < ownPath.length - 1; i++) {
+      skips[ownPath[i]] = ownPath.length - 1 - i;
+    }
   }
 
   Packed pack(Object object) {
@@ -49,12 +55,11 @@ final class Wire {
    */
   boolean carriesActorRef(Packed packed) {
     byte[] bytes = packed.bytes();
-    for (int start = 0; start <= bytes.length - ownPath.length; start++) {
-      int matched = 0;
-      while (matched < ownPath.length && bytes[start + matched] == ownPath[matched]) {
-        matched++;
-      }
-      if (matched == ownPath.length) {
+    int length = ownPath.length;
+    // Horspool's search, as a look at each byte took a sixth of a file system's simulation.
+    for (int end = length; end <= bytes.length; end += skips[bytes[end - 1] & 0xff]) {
+      if (bytes[end - 1] == ownPath[length - 1]
+          && Arrays.equals(bytes, end - length, end, ownPath, 0, length)) {
         return true;
       }
     }
