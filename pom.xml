@@ -20,6 +20,7 @@
 
   <!-- In the order of their floors: a module uses only those above it in this list. -->
   <modules>
+    <module>foundation/test-support</module>
     <module>foundation/kryo</module>
     <module>foundation/journal</module>
     <module>foundation/testkit</module>
@@ -125,6 +126,7 @@
     <!-- tests -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.3.0</awaitility.version>   <!-- the tests' waits for other threads and processes -->
     <archunit.version>1.5.0</archunit.version>       <!-- the floors between modules -->
     <japicmp.version>0.27.0</japicmp.version>        <!-- compares the public signatures with those of the last release -->
     <scalatest.version>3.2.20</scalatest.version>    <!-- pekko-persistence-tck is written for it -->
@@ -206,6 +208,12 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>test-support</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
@@ -700,6 +708,11 @@
         <version>${assertj.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
@@ -1179,13 +1192,51 @@
         <test.limit-seconds>0</test.limit-seconds>
       </properties>
     </profile>
-    <!-- The hunts are in the modules of simulations, and run the tests that they need by themselves. -->
+    <!-- The hunts for mutants, and no other tests: docs/internals/simulations.md. -->
     <profile>
       <id>mutants</id>
       <properties>
-        <skipTests>true</skipTests>
         <test.limit-seconds>0</test.limit-seconds>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <redirectTestOutputToFile>false</redirectTestOutputToFile>
+              <includes>
+                <include>**/*Hunt.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Our waits read the variable themselves. JUnit cannot stretch a @Timeout, so those are off. -->
+    <profile>
+      <id>slow-machine</id>
+      <activation>
+        <property>
+          <name>env.TROUPE_TIME_FACTOR</name>
+        </property>
+      </activation>
+      <properties>
+        <test.limit-seconds>0</test.limit-seconds>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <pekko.test.timefactor>${env.TROUPE_TIME_FACTOR}</pekko.test.timefactor>
+                <pekko.actor.testkit.typed.timefactor>${env.TROUPE_TIME_FACTOR}</pekko.actor.testkit.typed.timefactor>
+                <junit.jupiter.execution.timeout.mode>disabled</junit.jupiter.execution.timeout.mode>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

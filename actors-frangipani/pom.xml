@@ -86,6 +86,11 @@
       <artifactId>h2</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

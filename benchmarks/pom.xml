@@ -189,6 +189,11 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <!-- What `./troupe bench` runs: target/benchmarks.jar, which names target/troupe/lib/*.jar. -->

@@ -231,12 +231,26 @@
       <artifactId>sqlite-jdbc</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <!-- What `./troupe` runs: target/cluster-app.jar, which names target/troupe/lib/*.jar. -->
   <build>
     <finalName>cluster-app</finalName>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Each new cluster draws SFTP host keys. -->
+            <test.sftp.rsa-bits>1024</test.sftp.rsa-bits>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -331,24 +345,6 @@
               <abbrevLength>8</abbrevLength>
               <dateFormat>yyyy-MM-dd</dateFormat>
               <dateFormatTimeZone>UTC</dateFormatTimeZone>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Mistakes made on purpose, and who notices them: docs/internals/simulations.md. -->
-    <profile>
-      <id>mutants</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>false</skipTests>
-              <redirectTestOutputToFile>false</redirectTestOutputToFile>
-              <includes>
-                <include>**/MutantHunt.java</include>
-              </includes>
             </configuration>
           </plugin>
         </plugins>

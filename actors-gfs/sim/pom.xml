@@ -35,25 +35,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- Mistakes made on purpose, and who notices them: docs/internals/simulations.md. -->
-    <profile>
-      <id>mutants</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>false</skipTests>
-              <redirectTestOutputToFile>false</redirectTestOutputToFile>
-              <includes>
-                <include>**/MutantHunt.java</include>
-              </includes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

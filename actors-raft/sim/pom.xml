@@ -49,27 +49,10 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- Mistakes made on purpose, and who notices them: docs/internals/raft-tests.md. -->
-    <profile>
-      <id>mutants</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>false</skipTests>
-              <redirectTestOutputToFile>false</redirectTestOutputToFile>
-              <includes>
-                <include>**/MutantHunt.java</include>
-                <include>**/PlantedBugHunt.java</include>
-              </includes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -7,8 +7,8 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.company.age.Figure;
 import dev.troupe.company.age.NodeProbe;
 import dev.troupe.company.age.Readings;
-import dev.troupe.company.faults.Await;
 import dev.troupe.company.faults.SoakReport;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * afterwards, on copies of its folder as a crash would have left it.
  */
 @Tag("soak")
+@Tag("mapreduce")
+@Tag("processes")
 class AgeSoak {
 
   private static final int JOBS = Integer.getInteger("soak.age.jobs", 2_000);
@@ -89,7 +91,7 @@ class AgeSoak {
   }
 
   private void measureProcess(int round, NodeProbe probe) throws IOException, InterruptedException {
-    Await.until(
+    Await.eventually(
         "the node has no replicas but those of its files",
         Cli.LIMIT,
         () -> probe.metric("troupe_gfs_replicas") == probe.metric("troupe_gfs_master_chunks"));

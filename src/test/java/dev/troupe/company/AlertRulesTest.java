@@ -9,9 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shipped alert rules for Prometheus. */
+@Tag("node")
+@Tag("client")
+@Tag("processes")
 class AlertRulesTest {
   private static final Path RULES =
       ProjectFiles.ROOT.resolve("packaging/distribution/conf/alerts.yml");

@@ -19,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The roles {@code aurora} and {@code vm} on real processes, which are killed and stopped. */
 @Tag("slow")
+@Tag("aurora")
+@Tag("vm")
+@Tag("processes")
 class AuroraAndGuestsTest {
   private static final String SETTINGS =
       """

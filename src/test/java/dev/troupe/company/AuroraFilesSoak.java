@@ -3,20 +3,21 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Waits;
 import dev.troupe.company.Cli.Outcome;
 import dev.troupe.company.faults.SmallDisks;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Large files, interrupted commands and full disks, on real processes. */
 @Tag("soak")
+@Tag("aurora")
+@Tag("processes")
+@Tag("root")
 class AuroraFilesSoak {
   private static final String SMALL_DISK =
       """
@@ -65,14 +66,14 @@ class AuroraFilesSoak {
 
       Cli.Running statement =
           cluster.start("sql", "BEGIN; DELETE FROM blobs; SELECT 'deleted'; " + ENDLESS);
-      await(() -> statement.outSoFar().contains("deleted"));
+      Await.until(() -> statement.outSoFar().contains("deleted"));
       interrupt(statement);
       timed(cluster, "sql", insert("blobs", 1));
       assertThat(value(cluster, "SELECT count(*) FROM blobs")).isEqualTo(512);
 
       long before = volume(cluster).path("vdl").asLong();
       Cli.Running load = cluster.start("sql", "import", "--replace", "" + file);
-      await(() -> volume(cluster).path("vdl").asLong() > before + 1_000);
+      Await.until(() -> volume(cluster).path("vdl").asLong() > before + 1_000);
       interrupt(load);
       awaitEmpty(cluster);
       assertThat(value(cluster, "SELECT count(*) FROM blobs")).isEqualTo(512);
@@ -96,7 +97,7 @@ class AuroraFilesSoak {
       cluster.run("sql", "CREATE TABLE blobs (bytes); " + insert("blobs", 4)).expect(0);
 
       disks.fill(0, "filler", 0);
-      await(() -> volume(cluster).findValuesAsText("state").contains("full"));
+      Await.until(() -> volume(cluster).findValuesAsText("state").contains("full"));
       cluster.run("sql", insert("blobs", 4)).expect(0);
       disks.fill(1, "filler", 0);
       Outcome refused = cluster.run("sql", "UPDATE blobs SET bytes = NULL WHERE rowid = 1");
@@ -157,7 +158,7 @@ class AuroraFilesSoak {
   private static void awaitEmpty(TestCluster cluster) {
     for (String node : new String[] {"n1", "n2", "n3"}) {
       Path transfers = cluster.data().resolve(node).resolve("aurora-transfers");
-      await(() -> !Files.exists(transfers) || transfers.toFile().list().length == 0);
+      Await.until(() -> !Files.exists(transfers) || transfers.toFile().list().length == 0);
     }
   }
 
@@ -166,11 +167,7 @@ class AuroraFilesSoak {
   }
 
   private static JsonNode awaitSettled(TestCluster cluster) {
-    await(() -> volume(cluster).path("settled").asBoolean());
+    Await.until(() -> volume(cluster).path("settled").asBoolean());
     return volume(cluster);
-  }
-
-  private static void await(BooleanSupplier condition) {
-    assertThat(Waits.until(Duration.ofMinutes(1), Duration.ofMillis(200), condition)).isTrue();
   }
 }

@@ -2,11 +2,10 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.Waits;
+import dev.troupe.testing.Await;
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * through a replica.
  */
 @Tag("soak")
+@Tag("aurora")
+@Tag("processes")
 class AuroraLargeTableSoak {
   private static final long ROWS = Long.getLong("soak.sql.rows", 1_000_000);
   private static final int NODES = Integer.getInteger("soak.sql.nodes", 1);
@@ -89,8 +90,7 @@ class AuroraLargeTableSoak {
           line -> {});
       long whole = durableLsn();
       Cli.Running update = cluster.start("sql", "UPDATE t SET n = 3");
-      assertThat(Waits.until(Cli.LIMIT, Duration.ofMillis(20), () -> durableLsn() > whole * 1.1))
-          .isTrue();
+      Await.until("the update is under way", Cli.LIMIT, () -> durableLsn() > whole * 1.1);
       cluster.kill(1);
       var unused = update.await();
       cluster.up().expect(0);

@@ -1,10 +1,11 @@
 package dev.troupe.company;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Waits;
 import dev.troupe.company.Cli.Outcome;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,8 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The database on real processes, with pgbench, psql and sqlite3. */
 @Tag("soak")
+@Tag("aurora")
+@Tag("processes")
 class AuroraSoak {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(2));
   private static final Pattern PROCESSED = Pattern.compile("actually processed: (\\d+)");
   private static final int CLIENTS = 4;
 
@@ -75,7 +77,7 @@ class AuroraSoak {
     void awaitCommits() {
       for (int run = 0; run < 2; run++) {
         long before = answered.get();
-        await(() -> answered.get() > before || work.isDone());
+        Await.until("the condition holds", LIMIT, () -> answered.get() > before || work.isDone());
       }
     }
 
@@ -216,7 +218,9 @@ class AuroraSoak {
 
   private JsonNode awaitSettled(Predicate<JsonNode> wanted) {
     JsonNode[] now = new JsonNode[1];
-    await(
+    Await.until(
+        "the condition holds",
+        LIMIT,
         () -> {
           now[0] = TestCluster.json(cluster.execute("sql", "status", "--json"));
           return now[0].path("settled").asBoolean() && wanted.test(now[0]);
@@ -241,9 +245,5 @@ class AuroraSoak {
 
   private static Outcome program(String... words) {
     return Cli.start(new ProcessBuilder(words)).await();
-  }
-
-  private static void await(BooleanSupplier condition) {
-    assertThat(Waits.until(LIMIT, Duration.ofMillis(200), condition)).isTrue();
   }
 }

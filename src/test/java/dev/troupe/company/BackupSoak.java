@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A million keys are backed up from three nodes under load, and restored into five. */
 @Tag("soak")
+@Tag("backup")
+@Tag("processes")
 class BackupSoak {
   private static final int KEYS = 1_000_000;
   private static final int BATCH = 1_000;

@@ -9,15 +9,22 @@ import java.util.Set;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
 import javax.xml.xpath.XPathNodes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 
 /** The BOM keeps step with the modules of the build. */
+@Tag("structure")
 class BomTest {
 
   private static final Path TOP = Path.of(System.getProperty("basedir", ".")).resolve("../..");
   private static final Set<String> NO_LIBRARIES =
-      Set.of("packaging/bom", "packaging/distribution", "benchmarks", "src/test");
+      Set.of(
+          "foundation/test-support",
+          "packaging/bom",
+          "packaging/distribution",
+          "benchmarks",
+          "src/test");
 
   @Test
   void namesEveryLibraryInTheVersionOfTheBuild() throws Exception {

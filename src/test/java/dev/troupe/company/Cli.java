@@ -1,7 +1,9 @@
 package dev.troupe.company;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.cli.TroupeCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 public final class Cli {
 
   /** For the slowest machine; more than `up` and the demo give their nodes to start. */
-  public static final Duration LIMIT = Duration.ofMinutes(5);
+  public static final Duration LIMIT = dilated(Duration.ofMinutes(5));
 
   /**
    * What came out of a command.
@@ -33,6 +35,21 @@ public final class Cli {
     public Outcome expect(int expected) {
       assertThat(status).as("exit status; out: %s; err: %s", out, err).isEqualTo(expected);
       return this;
+    }
+
+    /** Fails the test unless all went well. */
+    public Outcome ok() {
+      return expect(0);
+    }
+
+    /** Fails the test unless it was refused with these words, and without a stack trace. */
+    public void refused(String... words) {
+      assertThat(status).as("exit status; %s%s", out, err).isIn(1, 2);
+      assertThat(err).contains(words).doesNotContain("\tat dev.troupe.", "Exception in thread");
+    }
+
+    public JsonNode json() {
+      return TestCluster.json(this);
     }
   }
 
@@ -96,11 +113,11 @@ public final class Cli {
   }
 
   /** Executes a command in this JVM, for what is asked again and again; not one of {@code kv}. */
-  static Outcome execute(String... arguments) {
+  public static Outcome execute(String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int status =
-        TroupeCommand.commandLine()
+        TroupeCommand.commandLineFor(arguments)
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true))
             .execute(arguments);

@@ -1,9 +1,10 @@
 package dev.troupe.company;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,8 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The chains on real processes, through their memcached ports. */
 @Tag("soak")
+@Tag("craq")
+@Tag("processes")
 class CraqSoak {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(2));
   private static final int HEAP_MIB = 256;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -197,7 +199,9 @@ class CraqSoak {
 
   private JsonNode awaitSettled(Predicate<JsonNode> wanted) {
     JsonNode[] now = new JsonNode[1];
-    await(
+    Await.until(
+        "the condition holds",
+        LIMIT,
         () -> {
           now[0] = TestCluster.json(cluster.execute("chains", "--json"));
           return now[0].path("settled").asBoolean()
@@ -209,10 +213,6 @@ class CraqSoak {
 
   private void awaitCounts() {
     int target = counts.size() + 100;
-    await(() -> counts.size() >= target);
-  }
-
-  private static void await(BooleanSupplier condition) {
-    assertThat(Waits.until(LIMIT, Duration.ofMillis(200), condition)).isTrue();
+    Await.until("the condition holds", LIMIT, () -> counts.size() >= target);
   }
 }

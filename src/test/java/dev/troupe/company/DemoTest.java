@@ -3,9 +3,9 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ops.NodeLauncher;
-import dev.troupe.app.ops.Waits;
 import dev.troupe.company.Cli.Outcome;
 import dev.troupe.company.Cli.Running;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -13,7 +13,6 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,10 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo in small: real processes, a killed leader, exact counts; and broken off. */
-@Tag("slow")
+@Tag("mapreduce")
+@Tag("processes")
 class DemoTest {
 
-  private static final Duration POLL = Duration.ofMillis(20);
   private static final Pattern PAGE = Pattern.compile("Watch it at (\\S+)#jobs(\\S+)\\s");
 
   /** What a shell says of a process that SIGINT has ended. */
@@ -55,18 +54,16 @@ class DemoTest {
   }
 
   private static void awaitLine(Running demo, String text) {
-    assertThat(Waits.until(Cli.LIMIT, POLL, () -> demo.outSoFar().contains(text)))
-        .as(demo.outSoFar())
-        .isTrue();
+    Await.value("the demo prints " + text, Cli.LIMIT, demo::outSoFar, out -> out.contains(text));
   }
 
   /** Whether the printed address shows attempts of the job before the demo ends. */
   private static boolean watch(Running demo) {
-    return Waits.until(
-            Cli.LIMIT,
-            POLL.multipliedBy(10),
-            () -> !demo.process().isAlive() || showsAttempts(demo))
-        && demo.process().isAlive();
+    Await.until(
+        "the demo ends, or shows attempts",
+        Cli.LIMIT,
+        () -> !demo.process().isAlive() || showsAttempts(demo));
+    return demo.process().isAlive();
   }
 
   private static boolean showsAttempts(Running demo) {
@@ -118,6 +115,7 @@ class DemoTest {
   }
 
   @Test
+  @Tag("slow")
   void aGuestCountsOnThoughItsPrimaryIsKilledTwice() throws Exception {
     String options = TestCluster.javaOptions() + " -Dtroupe.vm.failure-timeout=5s";
     Outcome outcome = Cli.startIn(temporary, "demo", "vm", "--java-options=" + options).await();
@@ -128,6 +126,7 @@ class DemoTest {
   }
 
   @Test
+  @Tag("slow")
   void brokenOffWhileNodesStart() throws Exception {
     Running demo = start(12_000);
     awaitLine(demo, "Starting 3 nodes in ");

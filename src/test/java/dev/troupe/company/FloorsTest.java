@@ -43,15 +43,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A module uses only those on floors below its own, and behaviours keep away from the outside. */
+@Tag("structure")
 class FloorsTest {
 
   private static final JavaClasses HOUSE =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .withImportOption(place -> !place.contains("-tests.jar"))
+          .withImportOption(place -> !place.contains("/dev/troupe/testing/"))
           .importPackages("dev.troupe");
 
   /** The edges at which time comes in. */

@@ -1,5 +1,6 @@
 package dev.troupe.company;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,12 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The leader is frozen for a minute; the others go on, and then it follows them by itself. */
 @Tag("soak")
+@Tag("store")
+@Tag("processes")
 class FrozenMinuteTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(10);
   private static final Duration BETWEEN = Duration.ofMillis(50);
-  private static final Duration REPLY_LIMIT = Duration.ofSeconds(30);
+  private static final Duration REPLY_LIMIT = dilated(Duration.ofSeconds(30));
 
   @TempDir Path folder;
 

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of the file system, against three nodes. */
 @Tag("soak")
+@Tag("gfs")
+@Tag("processes")
 class GfsCommandsTest {
 
   private static final int CHUNK = 1 << 20;

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The manual lists each class that uses internals of Pekko or of the JDK. */
+@Tag("structure")
 class InternalsTest {
   private static final Pattern PRODUCT = Pattern.compile("(?!benchmarks).*/src/main/java/dev/.*");
   private static final List<String> SIGNS =

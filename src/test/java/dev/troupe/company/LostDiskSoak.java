@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes come back with empty folders, and are brought in as docs/operate/backup.md says. */
 @Tag("soak")
+@Tag("raft")
+@Tag("processes")
 class LostDiskSoak {
   @TempDir Path folder;
 

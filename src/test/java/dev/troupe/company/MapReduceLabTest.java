@@ -37,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  * which two have a worker for one task at a time.
  */
 @Tag("slow")
+@Tag("mapreduce")
+@Tag("processes")
 class MapReduceLabTest {
 
   private static final int FILES = 8;

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A copied folder is started at other ports, beside its original. */
 @Tag("soak")
+@Tag("node")
+@Tag("processes")
 class MoveSoak {
   @TempDir Path folder;
 

@@ -29,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes that let in only who has a certificate, and clients that know the password. */
 @Tag("soak")
+@Tag("node")
+@Tag("client")
+@Tag("processes")
 class MutualTlsTest {
 
   @TempDir Path folder;

@@ -3,6 +3,7 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.troupe.testing.Shared;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,11 +12,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the page "A nightly job" in a shell. */
 @Tag("slow")
+@Tag("mapreduce")
+@Tag("client")
+@Tag("processes")
 class NightlyJobTest {
+  @RegisterExtension static final Shared<SharedNode> NODE = SharedNode.INSTANCE;
+
   private static final String UP = "./troupe up --detach --with s3\n";
   private static final Path DUCKDB =
       ProjectFiles.ROOT.resolve("target/test-drivers/duckdb/bin/duckdb");
@@ -32,30 +39,28 @@ class NightlyJobTest {
             .collect(Collectors.joining());
     assertThat(commands).startsWith(UP);
 
-    try (TestCluster node = new TestCluster(Files.createDirectory(folder.resolve("data")), 1)) {
-      node.up("--with", "s3").expect(0);
-      String s3 = node.status().at("/nodes/0/ports/s3").asText();
-      String java =
-          QuickStart.java().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-      Path troupe = folder.resolve("troupe");
-      Files.writeString(troupe, "#!/bin/sh\nexec " + java + " \"$@\" --data data >&2\n");
-      assertThat(troupe.toFile().setExecutable(true)).isTrue();
-      // conda-forge's DuckDB does not load its extension for S3 by itself, nor is that signed.
-      String script =
-          "duckdb() { '%s' -unsigned -cmd 'LOAD httpfs' \"$@\"; }\n".formatted(DUCKDB)
-              + commands.substring(UP.length()).replace("17413", s3);
-      ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script);
-      String out = Cli.start(shell.directory(folder.toFile())).await().expect(0).out();
+    TestCluster node = NODE.get().cluster;
+    String s3 = node.status().at("/nodes/0/ports/s3").asText();
+    String java =
+        QuickStart.java().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
+    Path troupe = folder.resolve("troupe");
+    Files.writeString(
+        troupe, "#!/bin/sh\nexec " + java + " \"$@\" --data '" + node.data() + "' >&2\n");
+    assertThat(troupe.toFile().setExecutable(true)).isTrue();
+    // conda-forge's DuckDB does not load its extension for S3 by itself, nor is that signed.
+    String script =
+        "duckdb() { '%s' -unsigned -cmd 'LOAD httpfs' \"$@\"; }\n".formatted(DUCKDB)
+            + commands.substring(UP.length()).replace("17413", s3);
+    ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script);
+    String out = Cli.start(shell.directory(folder.toFile())).await().expect(0).out();
 
-      String first = "2026-12-01,19.50";
-      assertThat(out.lines().filter(line -> line.startsWith("2026-")))
-          .containsExactly(
-              first, "2026-12-02,300.00", first, "2026-12-02,30.00", first, "2026-12-02,35.00");
-      assertThat(node.execute("gfs", "head", "/shop/wrong-day").expect(0).out()).contains("300.00");
-      List<String> files =
-          node.execute("gfs", "ls", "/shop/sales/*/*").expect(0).out().lines().toList();
-      assertThat(files).hasSize(2);
-      node.down();
-    }
+    String first = "2026-12-01,19.50";
+    assertThat(out.lines().filter(line -> line.startsWith("2026-")))
+        .containsExactly(
+            first, "2026-12-02,300.00", first, "2026-12-02,30.00", first, "2026-12-02,35.00");
+    assertThat(node.execute("gfs", "head", "/shop/wrong-day").expect(0).out()).contains("300.00");
+    List<String> files =
+        node.execute("gfs", "ls", "/shop/sales/*/*").expect(0).out().lines().toList();
+    assertThat(files).hasSize(2);
   }
 }

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Digits and decimal marks follow the machine's language unless a format names a locale. */
+@Tag("structure")
 class NumberFormatsTest {
   private static final Pattern STATEMENT_END = Pattern.compile("[;{}]\n(?=\\s*+(?:[}/@]|\\w))");
   private static final Pattern NUMBER = Pattern.compile("(?<!%)%(?:\\d+\\$)?[-+,0-9.]*[dfeg]");

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.Ports;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes with all roles that an operator starts by hand. */
 @Tag("soak")
+@Tag("node")
+@Tag("client")
+@Tag("processes")
 class OperatorSoak {
   @TempDir Path folder;
   private final List<Process> byHand = new ArrayList<>();
@@ -67,7 +69,7 @@ class OperatorSoak {
             + "redis-tls { certificate = node.pem, key = key.pem }\n";
     String n1 = start(1, base, common + "data = n1");
     String n2 = start(2, base, common + "data = n2");
-    Waits.until(Cli.LIMIT, Duration.ofSeconds(1), () -> Cli.execute("status", n1).status() == 0);
+    Await.until("all is well", Cli.LIMIT, () -> Cli.execute("status", n1).status() == 0);
     assertThat(Cli.execute("status", n1).expect(0).out()).contains("n2");
     Cli.run("kv", "put", "a", "b", "--node=[::1]:" + (base + 20), "--cacert=" + tls.ca()).expect(0);
     Cli.run("gfs", "put", text(), "/text", n2).expect(0);

@@ -14,10 +14,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each relative link of a Markdown page leads to a file, and its anchor to a heading there. */
+@Tag("structure")
 class PageLinksTest {
 
   private static final Pattern FENCED_CODE = Pattern.compile("(?ms)^ *```.*?^ *```");

@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The files of the checkout, without hidden folders and the build's output. */
-final class ProjectFiles {
-  static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
+public final class ProjectFiles {
+  public static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
 
   private ProjectFiles() {}
 
-  static List<Path> all() throws IOException {
+  public static List<Path> all() throws IOException {
     List<Path> files = new ArrayList<>();
     Files.walkFileTree(
         ROOT,

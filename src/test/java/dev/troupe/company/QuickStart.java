@@ -1,5 +1,7 @@
 package dev.troupe.company;
 
+import static dev.troupe.testing.TimeFactor.dilated;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,12 +25,12 @@ import org.rocksdb.util.Environment;
 
 /**
  * How the tests start the product's JVMs: as {@code ./troupe} does, from an archive of classes as a
- * JVM has them in memory, which halves the time of every start. It is made once for a run of the
- * tests. Such an archive is of jars alone, so classes that Maven has not packaged yet are packed.
+ * JVM has them in memory, which halves the time of every start. It is made anew when a jar has
+ * changed. Such an archive is of jars alone, so classes that Maven has not packaged yet are packed.
  */
 public final class QuickStart {
 
-  private static final long LIMIT_SECONDS = 120;
+  private static final long LIMIT_SECONDS = dilated(Duration.ofMinutes(2)).toSeconds();
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
@@ -42,11 +45,28 @@ public final class QuickStart {
     classPath =
         jars(folder).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     archive = folder.resolve("classes.jsa");
+    nativeFolder = unpackTheEngine(folder);
+    Path madeFrom = folder.resolve("made-from.txt");
+    String jars = versionsOf(JAVA + File.pathSeparator + classPath);
+    if (Files.notExists(madeFrom) || !Files.readString(madeFrom).equals(jars)) {
+      Files.deleteIfExists(madeFrom);
+      makeArchive(folder);
+      Files.writeString(madeFrom, jars);
+    }
+  }
+
+  private static String versionsOf(String files) {
+    return Stream.of(files.split(File.pathSeparator))
+        .map(File::new)
+        .map(file -> file + " " + file.length() + " " + file.lastModified())
+        .collect(Collectors.joining("\n"));
+  }
+
+  private void makeArchive(Path folder) throws IOException, InterruptedException {
     Files.deleteIfExists(archive);
     List<String> command = new ArrayList<>(List.of(JAVA, "-XX:ArchiveClassesAtExit=" + archive));
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
     command.addAll(List.of("-cp", classPath, "dev.troupe.app.Main", "warm-up"));
-    nativeFolder = unpackTheEngine(folder);
     Path said = folder.resolve("warm-up.txt");
     Process warmUp =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile()).start();

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All groups of a sharded store follow when nodes come, lose their disks, leave and move. */
 @Tag("soak")
+@Tag("store")
+@Tag("processes")
 class ShardMembersSoak {
   @TempDir Path folder;
 

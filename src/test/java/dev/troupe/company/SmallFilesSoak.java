@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Very many small files go into the GFS of one node, and a job of a few tasks counts them. */
 @Tag("soak")
+@Tag("mapreduce")
+@Tag("processes")
 class SmallFilesSoak {
 
   private static final int FILES = Integer.getInteger("soak.files", 100_000);

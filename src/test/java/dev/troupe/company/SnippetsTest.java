@@ -10,16 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every Java snippet of every Markdown file is cut from one source file that a build compiles.
+ * Every Java snippet of every Markdown file is cut from one source file that a build compiles: an
+ * example's, or one in src/test/released/snippets.txt, which later releases must still run.
  *
  * <p>White space and comments are not compared. A snippet may leave code out at an empty line, or
  * at a line of three dots.
  */
+@Tag("structure")
 class SnippetsTest {
-  private static final Pattern SOURCE = Pattern.compile("(.*/)?src/(main|test)/java/.*\\.java");
+  private static final Pattern EXAMPLE = Pattern.compile("examples/.*\\.java");
   private static final Pattern SNIPPET = Pattern.compile("(?s)```java\\h*\\R(.*?)```");
   private static final Pattern GAP = Pattern.compile("(?m)^\\h*((//\\h*)?\\.\\.\\.\\h*)?$");
 
@@ -32,11 +35,15 @@ class SnippetsTest {
 
   @Test
   void everySnippetStandsInACompiledFile() throws IOException {
+    List<String> listed =
+        List.of(
+            Files.readString(ProjectFiles.ROOT.resolve("src/test/released/snippets.txt"))
+                .split("\\s+"));
     List<String> sources = new ArrayList<>();
     Map<String, String> pages = new TreeMap<>();
     for (Path file : ProjectFiles.all()) {
       String name = ProjectFiles.ROOT.relativize(file).toString().replace('\\', '/');
-      if (SOURCE.matcher(name).matches()) {
+      if (EXAMPLE.matcher(name).matches() || (name.endsWith(".java") && listed.contains(name))) {
         sources.add(code(Files.readString(file)));
       } else if (name.endsWith(".md")) {
         pages.put(name, Files.readString(file));
@@ -47,7 +54,7 @@ class SnippetsTest {
     List<String> strays = new ArrayList<>();
     pages.forEach(
         (name, page) -> strays(page, sources).forEach(stray -> strays.add(name + ":\n" + stray)));
-    assertThat(strays).as("snippets that no source file contains").isEmpty();
+    assertThat(strays).as("snippets that no example and no listed file contains").isEmpty();
   }
 
   @Test

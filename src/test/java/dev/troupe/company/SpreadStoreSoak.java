@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A store whose group kv lives on one voter, and kv2 on three workers. The key "a" is in kv2. */
 @Tag("soak")
+@Tag("store")
+@Tag("processes")
 class SpreadStoreSoak {
   private static final int KEYS = 1_400;
 

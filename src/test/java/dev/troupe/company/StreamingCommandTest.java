@@ -8,10 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The options of {@code mr streaming}, in Troupe's spelling and in Hadoop's. */
+@Tag("mapreduce")
+@Tag("processes")
 class StreamingCommandTest {
   @TempDir Path folder;
 

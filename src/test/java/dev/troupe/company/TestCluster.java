@@ -13,13 +13,13 @@ import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.NodeLauncher;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
-import dev.troupe.app.ops.Waits;
 import dev.troupe.company.Cli.Outcome;
+import dev.troupe.testing.Await;
+import dev.troupe.testing.NodeLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,6 @@ import java.util.function.Predicate;
 public final class TestCluster implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration POLL = Duration.ofMillis(100);
 
   /** What users get, but compiled quickly: these nodes live for seconds. */
   static String javaOptions() {
@@ -46,6 +45,7 @@ public final class TestCluster implements AutoCloseable {
   private final int nodes;
   private final int basePort;
   private final List<Cli.Running> commands = new ArrayList<>();
+  private final List<Path> logs = new ArrayList<>();
 
   public TestCluster(Path data, int nodes) {
     this(data, nodes, 0);
@@ -56,6 +56,16 @@ public final class TestCluster implements AutoCloseable {
     this.data = data;
     this.nodes = nodes;
     this.basePort = Ports.freeBase(nodes + workers);
+    for (int i = 1; i <= nodes; i++) {
+      Place place = Place.of(data, basePort, i);
+      watchLogs(place.logFile(), place.stderrFile());
+    }
+  }
+
+  /** A wait that fails shows the ends of these files, as long as this cluster is open. */
+  public void watchLogs(Path... files) {
+    logs.addAll(List.of(files));
+    NodeLogs.watch(logs);
   }
 
   /** The store alone, whose nodes start more quickly: for tests that ask for nothing else. */
@@ -99,7 +109,7 @@ public final class TestCluster implements AutoCloseable {
   public void kill(int... numbers) {
     for (int i : numbers) {
       LocalCluster.process(place(i)).orElseThrow().destroyForcibly();
-      assertThat(Waits.until(Cli.LIMIT, POLL, () -> !Disk.isLocked(place(i).lockFile()))).isTrue();
+      Await.until("n" + i + " is gone", () -> !Disk.isLocked(place(i).lockFile()));
     }
   }
 
@@ -166,17 +176,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** Waits until the status is as wanted. */
   JsonNode await(String what, Predicate<JsonNode> wanted) {
-    JsonNode[] last = new JsonNode[1];
-    boolean holds =
-        Waits.until(
-            Cli.LIMIT,
-            POLL,
-            () -> {
-              last[0] = status();
-              return wanted.test(last[0]);
-            });
-    assertThat(holds).as("%s, last: %s", what, last[0]).isTrue();
-    return last[0];
+    return Await.value(what, Cli.LIMIT, this::status, wanted);
   }
 
   /**
@@ -247,6 +247,7 @@ public final class TestCluster implements AutoCloseable {
   /** Kills what is left, and whatever command is still at work. */
   @Override
   public void close() {
+    NodeLogs.forget(logs);
     commands.forEach(command -> command.process().destroyForcibly());
     List<ProcessHandle> left =
         ProcessHandle.allProcesses()

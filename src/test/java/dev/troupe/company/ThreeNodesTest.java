@@ -14,6 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes as processes, and what may happen to them. */
 @Tag("slow")
+@Tag("raft")
+@Tag("node")
+@Tag("processes")
 class ThreeNodesTest {
 
   @TempDir static Path folder;

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.kv.StoreConnection;
 import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -27,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Deadlines on three processes, whose wall clocks libfaketime steps; the machine's clock stays. */
 @Tag("soak")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("store")
+@Tag("processes")
 class TimeSoak {
   @TempDir static Path folder;
   private static TestCluster cluster;
@@ -49,7 +50,7 @@ class TimeSoak {
       try (StoreClient store = cluster.client(node)) {
         for (int round = 0; round < 50; round++) {
           store.write("SET", "a", "1", "PX", "60");
-          letPass(62);
+          Await.pause(Duration.ofMillis(62));
           assertThat(store.read("GET", "a")).as("round %d at n%d", round, node).isNull();
         }
       }
@@ -72,9 +73,9 @@ class TimeSoak {
                 .toList());
       }
       assertThat(store.read("DBSIZE")).isEqualTo(30_000L);
-      letPass(due - 60 - System.currentTimeMillis());
+      Await.pause(Duration.ofMillis(due - 60 - System.currentTimeMillis()));
       store.write("SET", "last", "1", "PX", "60");
-      letPass(62);
+      Await.pause(Duration.ofMillis(62));
       long asked = System.nanoTime();
       assertThat(store.read("GET", "last")).isNull();
       System.out.printf("GET behind 30,000 due keys: nil after %d ms%n", millisSince(asked));
@@ -104,10 +105,7 @@ class TimeSoak {
     long taken = System.nanoTime();
     store.write("SET", lock, "A", "NX", "PX", "3000");
     setClocks(days);
-    Waits.until(
-        Duration.ofSeconds(20),
-        Duration.ofMillis(20),
-        () -> store.write("SET", lock, "B", "NX") != null);
+    Await.until("the lock is free", () -> store.write("SET", lock, "B", "NX") != null);
     long held = millisSince(taken);
     System.out.printf("wall clocks at %+d day: a lock of 3 s was held for %d ms%n", days, held);
     assertThat(held).isBetween(2_960L, 6_000L); // log time may run 1 % fast
@@ -158,14 +156,6 @@ class TimeSoak {
 
   private static void setClocks(int days) throws IOException {
     Disk.replace(folder.resolve("clock"), "%+dd%n".formatted(days));
-  }
-
-  /** Here the time itself is what the test is about. */
-  private static void letPass(long millis) {
-    long end = System.nanoTime() + millis * 1_000_000;
-    while (end - System.nanoTime() > 0) {
-      LockSupport.parkNanos(end - System.nanoTime());
-    }
   }
 
   private static long millisSince(long nanos) {

@@ -26,6 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script {@code troupe} in a project of its own, with a java and a mvn that tell on it. */
+@Tag("node")
+@Tag("processes")
 class TroupeScriptTest {
 
   private static final Instant LONG_AGO = Instant.parse("2020-01-01T00:00:00Z");

@@ -18,9 +18,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lists of old files that the linter leaves out can only shrink. */
+@Tag("structure")
 class UncheckedFilesTest {
   /** One list for each module, named after its artifact. */
   private static final String LISTS = ".mvn/unchecked";

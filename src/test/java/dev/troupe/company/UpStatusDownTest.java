@@ -2,15 +2,14 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.Waits;
 import dev.troupe.company.Cli.Outcome;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,10 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes as processes: started, seen, stopped, by the command line alone. */
 @Tag("slow")
+@Tag("node")
+@Tag("processes")
 class UpStatusDownTest {
-
-  private static final Duration LIMIT = Duration.ofSeconds(60);
-  private static final Duration POLL = Duration.ofMillis(50);
 
   @TempDir Path folder;
 
@@ -117,7 +115,7 @@ class UpStatusDownTest {
       String slow = TestCluster.javaOptions() + " -Xint"; // they start for as long as this takes
       Cli.Running up = cluster.start("up", "--detach", "--nodes", "2", "--java-options=" + slow);
       Path last = folder.resolve("n2").resolve("node.pid");
-      assertThat(Waits.until(LIMIT, POLL, () -> Files.exists(last))).isTrue();
+      Await.until(() -> Files.exists(last));
       cluster.execute("down").expect(0);
       assertThat(cluster.processes()).isEmpty();
       assertThat(up.await().status()).isNotZero();
@@ -140,7 +138,7 @@ class UpStatusDownTest {
   private static Cli.Running startInTheForeground(TestCluster cluster) {
     Cli.Running up =
         cluster.start("up", "--nodes", "1", "--java-options=" + TestCluster.javaOptions());
-    assertThat(Waits.until(LIMIT, POLL, () -> up.outSoFar().contains("Ctrl-C"))).isTrue();
+    Await.until(() -> up.outSoFar().contains("Ctrl-C"));
     return up;
   }
 

@@ -11,6 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code up --with} on a cluster that runs. */
 @Tag("slow")
+@Tag("craq")
+@Tag("node")
+@Tag("processes")
 class UpWithTest {
   @Test
   void theRoleIsAddedAndRemembered(@TempDir Path data) throws IOException {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.api.Job;
+import dev.troupe.testing.Shared;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -20,10 +21,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The jobs of the page "Write a job" are compiled from the page, and run as it says. */
+@Tag("mapreduce")
+@Tag("processes")
 class WriteAJobTest {
+  @RegisterExtension static final Shared<SharedNode> NODE = SharedNode.INSTANCE;
 
   private static final Pattern WHOLE_CLASS =
       Pattern.compile("(?s)```java\\R(import [^`]*?public class (\\w+) [^`]*?)```");
@@ -226,24 +231,21 @@ class WriteAJobTest {
   @Test
   @Tag("slow")
   void bothRunOnANodeWithTheirLibrariesAndSideFiles() throws IOException {
-    try (TestCluster node = new TestCluster(Files.createDirectory(folder.resolve("data")), 1)) {
-      node.up().expect(0);
-      node.execute("gfs", "put", at("customers"), at("orders"), at("text"), "/in/").expect(0);
+    TestCluster node = NODE.get().cluster;
+    node.execute("gfs", "put", at("customers"), at("orders"), at("text"), "/in/").expect(0);
 
-      String library = "--lib=" + libs;
-      node.execute(run("Spending", library, "/in/customers", "/in/ord*", "/out/spent")).expect(0);
-      assertThat(node.execute("gfs", "head", "-n", "1", "/in/ord*").expect(0).out().lines())
-          .containsExactly("customer  cents", "Long      Long", "2         250");
-      String dictionary = "--file=" + at("english#dictionary");
-      node.execute(run("RareWords", dictionary, "/in/text", "/out/rare")).expect(0);
-      assertThat(node.execute(run("RareWords", "/in/text", "/out/failed")).expect(1).err())
-          .contains("no side file dictionary");
+    String library = "--lib=" + libs;
+    node.execute(run("Spending", library, "/in/customers", "/in/ord*", "/out/spent")).expect(0);
+    assertThat(node.execute("gfs", "head", "-n", "1", "/in/ord*").expect(0).out().lines())
+        .containsExactly("customer  cents", "Long      Long", "2         250");
+    String dictionary = "--file=" + at("english#dictionary");
+    node.execute(run("RareWords", dictionary, "/in/text", "/out/rare")).expect(0);
+    assertThat(node.execute(run("RareWords", "/in/text", "/out/failed")).expect(1).err())
+        .contains("no side file dictionary");
 
-      node.execute("gfs", "get", "-r", "/out", at("out")).expect(0);
-      assertThat(lines("out/spent")).containsExactlyInAnyOrder("Ann Lee\t100", "Bo\t300", "Cy\t0");
-      assertThat(lines("out/rare")).containsExactlyInAnyOrder("qq\t1", "zyx\t2");
-      assertThat(folder.resolve("out").toFile().list()).containsExactlyInAnyOrder("spent", "rare");
-      node.down();
-    }
+    node.execute("gfs", "get", "-r", "/out", at("out")).expect(0);
+    assertThat(lines("out/spent")).containsExactlyInAnyOrder("Ann Lee\t100", "Bo\t300", "Cy\t0");
+    assertThat(lines("out/rare")).containsExactlyInAnyOrder("qq\t1", "zyx\t2");
+    assertThat(folder.resolve("out").toFile().list()).containsExactlyInAnyOrder("spent", "rare");
   }
 }

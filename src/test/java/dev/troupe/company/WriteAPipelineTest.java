@@ -2,6 +2,7 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Shared;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +15,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the manual's pipeline from its source, and a pipeline that is too large for its heap. */
+@Tag("mapreduce")
+@Tag("processes")
 class WriteAPipelineTest {
+  @RegisterExtension static final Shared<SharedNode> NODE = SharedNode.INSTANCE;
+
   private static final String SINCE = "-Dsince=2026-01-01";
 
   /** One key has 80 % of a million rows, on either side, and the others are a group each. */
@@ -108,34 +114,31 @@ class WriteAPipelineTest {
     Files.write(
         folder.resolve("numbers"),
         Stream.iterate(0, n -> n + 1).limit(1_000).map(String::valueOf).toList());
-    try (TestCluster node = new TestCluster(Files.createDirectory(folder.resolve("data")), 1)) {
-      node.up().expect(0);
-      node.execute("gfs", "put", at("numbers"), "/numbers").expect(0);
-      List<Map<String, String>> results = new ArrayList<>();
-      for (String heap : List.of("64", "256")) {
-        String splits = "-Djob.split-bytes=" + (results.isEmpty() ? 4_000 : 1_300);
-        String output = "/" + heap;
-        node.execute(
-                "mr",
-                "run",
-                "-Djob.heap-megabytes=" + heap,
-                splits,
-                at("Skewed.java"),
-                "/numbers",
-                output)
-            .expect(0);
-        node.execute("gfs", "get", "-r", output, at(heap)).expect(0);
-        results.add(parts(heap));
-      }
-      node.down();
-
-      assertThat(results.get(0).equals(results.get(1))).as("equal files").isTrue();
-      List<String> lines = results.get(0).values().stream().flatMap(String::lines).toList();
-      assertThat(lines.size()).isEqualTo(4 + 200_001);
-      assertThat(lines.stream().filter(line -> line.startsWith("-1,")))
-          .singleElement()
-          .asString()
-          .startsWith("-1,1600000,800000,");
+    TestCluster node = NODE.get().cluster;
+    node.execute("gfs", "put", at("numbers"), "/numbers").expect(0);
+    List<Map<String, String>> results = new ArrayList<>();
+    for (String heap : List.of("64", "256")) {
+      String splits = "-Djob.split-bytes=" + (results.isEmpty() ? 4_000 : 1_300);
+      String output = "/" + heap;
+      node.execute(
+              "mr",
+              "run",
+              "-Djob.heap-megabytes=" + heap,
+              splits,
+              at("Skewed.java"),
+              "/numbers",
+              output)
+          .expect(0);
+      node.execute("gfs", "get", "-r", output, at(heap)).expect(0);
+      results.add(parts(heap));
     }
+
+    assertThat(results.get(0).equals(results.get(1))).as("equal files").isTrue();
+    List<String> lines = results.get(0).values().stream().flatMap(String::lines).toList();
+    assertThat(lines.size()).isEqualTo(4 + 200_001);
+    assertThat(lines.stream().filter(line -> line.startsWith("-1,")))
+        .singleElement()
+        .asString()
+        .startsWith("-1,1600000,800000,");
   }
 }

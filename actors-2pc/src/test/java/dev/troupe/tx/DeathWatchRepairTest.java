@@ -1,8 +1,10 @@
 package dev.troupe.tx;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -20,8 +22,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("slow")
 @Timeout(240)
+@Tag("cluster")
 class DeathWatchRepairTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(30));
 
   @RegisterExtension
   final TroupeCluster cluster =
@@ -59,7 +62,7 @@ class DeathWatchRepairTest {
 
   private static void awaitAnswer(TestKit probe, Address node) {
     TestKit asker = new TestKit(probe.getSystem());
-    asker.awaitAssert(
+    Await.success(
         LIMIT,
         () -> {
           asker.getSystem().actorSelection(node + "/user").tell(new Identify(1), asker.getRef());

@@ -48,6 +48,7 @@ final class Shop {
     String usual =
         """
         pekko.persistence { journal.plugin = troupe.journal, snapshot-store.plugin = troupe.snapshot-store }
+        troupe.journal.reserve-bytes = 4 MiB
         troupe.tx { time-limit = 60s, vote-timeout = 30s, resend-interval = 20ms, snapshot-events = 3 }
         """;
     system =

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.troupe.testing.Await;
 import dev.troupe.tx.TxEvent.Committed;
 import dev.troupe.tx.TxEvent.Started;
 import java.lang.reflect.InvocationHandler;
@@ -25,10 +26,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
@@ -126,17 +124,17 @@ abstract class XaContract {
         .extracting(HeuristicOutcome::id, HeuristicOutcome::site, HeuristicOutcome::committed)
         .containsExactly(id, "ledger", true);
     assertThat(errors).singleElement().asString().contains(id + " was to commit at ledger");
-    until(() -> first.meters().heuristicOutcomes() == 1);
+    Await.until(() -> first.meters().heuristicOutcomes() == 1);
     first.run(SALE).join();
     awaitSettled(first);
     first.stop();
 
     Shop second = start(source());
     assertThat(second.heuristics()).extracting(HeuristicOutcome::id).containsExactly(id);
-    until(() -> second.meters().heuristicOutcomes() == 1);
+    Await.until(() -> second.meters().heuristicOutcomes() == 1);
     second.transactions.dismiss(second.setup.coordinator(), id).toCompletableFuture().join();
     assertThat(second.heuristics()).isEmpty();
-    until(() -> second.meters().heuristicOutcomes() == 0);
+    Await.until(() -> second.meters().heuristicOutcomes() == 0);
   }
 
   @Test
@@ -268,7 +266,7 @@ abstract class XaContract {
     fresh.stop();
 
     Shop upgraded = startImpatient("journal");
-    until(() -> upgraded.database.recover().toCompletableFuture().join().isEmpty());
+    Await.until(() -> upgraded.database.recover().toCompletableFuture().join().isEmpty());
     assertQuietWithSales(upgraded, 1);
   }
 
@@ -387,7 +385,7 @@ abstract class XaContract {
   }
 
   private static void awaitPatienceOver(Shop shop) {
-    until(() -> shop.scans.get() > 6);
+    Await.until(() -> shop.scans.get() > 6);
   }
 
   private static List<TxId> inDoubtAtLedger(Shop shop) {
@@ -403,17 +401,10 @@ abstract class XaContract {
   }
 
   static void awaitSettled(Shop shop) {
-    until(
+    Await.until(
         () ->
             shop.inDoubt(shop.setup.coordinator()).isEmpty()
                 && shop.inDoubt(shop.ledger).isEmpty());
-  }
-
-  static void until(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      assertThat(Thread.interrupted()).as("the test is out of time").isFalse();
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-    }
   }
 
   /** Ends all prepared branches as an administrator would, and counts them. */

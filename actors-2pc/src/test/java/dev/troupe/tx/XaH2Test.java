@@ -3,6 +3,7 @@ package dev.troupe.tx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -59,7 +60,7 @@ class XaH2Test extends XaContract {
             refusal -> assertThat(refusal.reason()).isEqualTo(TxException.Reason.REFUSED));
 
     sql("alter user clerk admin true");
-    until(() -> shop.run(SALE).handle((done, failure) -> failure == null).join());
+    Await.until(() -> shop.run(SALE).handle((done, failure) -> failure == null).join());
     assertQuietWithSales(shop, 1);
   }
 
@@ -71,7 +72,7 @@ class XaH2Test extends XaContract {
     sql("alter user clerk admin false");
 
     assertThatThrownBy(shop.run(SALE)::join).hasMessageContainingAll("voted No", "admin rights");
-    until(() -> uncheckedSql("select count(*) from information_schema.in_doubt") == 0);
+    Await.until(() -> uncheckedSql("select count(*) from information_schema.in_doubt") == 0);
     assertQuietWithSales(shop, 1);
   }
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The manual's examples. */
+@Tag("cluster")
 class EmbeddingTest {
   @RegisterExtension TroupeCluster cluster = TroupeCluster.ofVoters(3).with(AuroraNode::get);
 

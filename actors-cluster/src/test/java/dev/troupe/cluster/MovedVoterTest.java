@@ -1,5 +1,7 @@
 package dev.troupe.cluster;
 
+import static dev.troupe.testing.Await.await;
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -9,6 +11,7 @@ import dev.troupe.raft.Raft;
 import dev.troupe.raft.typed.RaftBehavior;
 import dev.troupe.raft.typed.RaftEffect;
 import dev.troupe.raft.typed.RaftRequest;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.FreePorts;
 import java.io.IOException;
 import java.io.Serializable;
@@ -18,11 +21,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(300)
 class MovedVoterTest {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
   private static final String SETTINGS =
       """
       include "troupe-cluster"
@@ -91,10 +92,6 @@ class MovedVoterTest {
     return ClusterRaft.get(system).init(COUNTER).ask(new Count(), LIMIT);
   }
 
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
-  }
-
   @AfterEach
   void stopAll() {
     started.forEach(ActorSystem::terminate);
@@ -107,12 +104,11 @@ class MovedVoterTest {
     for (int i = 0; i < 3; i++) {
       assertThat(await(count(started.get(i)))).isEqualTo(i + 1);
     }
-    TestProbe.create(started.get(0))
-        .awaitAssert(
-            LIMIT,
-            () ->
-                assertThat(started)
-                    .allMatch(it -> identity(ClusterNode.get(it).name()).contains("counter")));
+    Await.asserted(
+        LIMIT,
+        () ->
+            assertThat(started)
+                .allMatch(it -> identity(ClusterNode.get(it).name()).contains("counter")));
     stopAll();
 
     List<ActorSystem<?>> moved =
@@ -120,17 +116,16 @@ class MovedVoterTest {
     for (int i = 0; i < 3; i++) {
       assertThat(await(count(moved.get(i)))).isEqualTo(i + 4);
     }
-    TestProbe.create(moved.get(0))
-        .awaitAssert(
-            LIMIT,
-            () ->
-                assertThat(
-                        await(Raft.get(moved.get(0)).status(LIMIT))
-                            .get(0)
-                            .configuration()
-                            .voters()
-                            .values())
-                    .containsExactly(address(1), address(3), address(4)));
+    Await.asserted(
+        LIMIT,
+        () ->
+            assertThat(
+                    await(Raft.get(moved.get(0)).status(LIMIT))
+                        .get(0)
+                        .configuration()
+                        .voters()
+                        .values())
+                .containsExactly(address(1), address(3), address(4)));
   }
 
   @Test

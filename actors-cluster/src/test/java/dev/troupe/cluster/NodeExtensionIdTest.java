@@ -2,6 +2,7 @@ package dev.troupe.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.util.concurrent.FutureTask;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -24,9 +25,7 @@ class NodeExtensionIdTest {
           first,
           own -> {
             waiting.start();
-            while (waiting.getState() != Thread.State.WAITING && waiting.isAlive()) {
-              Thread.onSpinWait();
-            }
+            Await.until(() -> waiting.getState() == Thread.State.WAITING || !waiting.isAlive());
             assertThat(id.of(second).how()).isEqualTo("usual");
             throw new Looked();
           });

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
+import dev.troupe.testing.Await;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /** A real node that evicts, and the size of its files. */
 @Tag("slow")
 @Timeout(180)
+@Tag("cluster")
 class CacheTest {
   private static final int CAP = 8 << 20;
   private static final int ITEMS = 1000;
@@ -54,11 +56,11 @@ class CacheTest {
   }
 
   private static void awaitBelow(DiskAccount files, long bytes) {
-    for (files.recount(); files.usedBytes() > bytes; files.recount()) {
-      assertThat(Thread.interrupted())
-          .as("the time is up at %s bytes", files.usedBytes())
-          .isFalse();
-      LockSupport.parkNanos(50_000_000);
-    }
+    Callable<Long> used =
+        () -> {
+          files.recount();
+          return files.usedBytes();
+        };
+    Await.value("at most " + bytes + " bytes", Await.LIMIT, used, now -> now <= bytes);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.craq;
 
+import static dev.troupe.testing.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real nodes, with RocksDB and the journal. */
+@Tag("cluster")
 class CraqNodeTest {
   private static final String SETTINGS =
       "troupe.craq { call-timeout = 60s, write-buffer-bytes = 2 MiB }";
@@ -133,10 +135,6 @@ class CraqNodeTest {
 
   private static Craq client(TroupeCluster cluster, String node) {
     return cluster.on(node, CraqNode::get).client();
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(90, TimeUnit.SECONDS).join();
   }
 
   private static byte[] bytes(String text) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The manual's examples. */
 @Tag("slow")
+@Tag("cluster")
 class EmbeddingTest {
   @RegisterExtension TroupeCluster cluster = TroupeCluster.ofVoters(3).with(CraqNode::get);
 

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -131,10 +132,6 @@ class EmbeddedGfsTest {
     clientLane.close();
     kit.shutdownTestKit();
     lane.close();
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   private static ByteString read(Source<ByteString, ?> bytes) {

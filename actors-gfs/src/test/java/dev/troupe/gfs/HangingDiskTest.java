@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -11,6 +12,7 @@ import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.net.NodeClock;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -23,7 +25,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class HangingDiskTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
   /** More on each disk than the chunkserver has threads. */
   private static final int FILES = 24;
@@ -108,8 +109,8 @@ class HangingDiskTest {
     }
   }
 
-  private void await(TestProbe<?> probe, String... failed) {
-    probe.awaitAssert(
+  private void await(String... failed) {
+    Await.asserted(
         LIMIT,
         () -> {
           assertThat(status.state()).isEqualTo("serving");
@@ -117,7 +118,6 @@ class HangingDiskTest {
               .filteredOn(ChunkServerStatus.Disk::failed)
               .extracting(ChunkServerStatus.Disk::folder)
               .containsExactly(failed);
-          return null;
         });
   }
 
@@ -125,7 +125,6 @@ class HangingDiskTest {
   void theOtherDiskGoesOnAndTheReplicasAreBackWhenTheDiskAnswersAgain() throws IOException {
     ActorTestKit kit = ActorTestKit.create(config());
     try (DataLane lane = DataLane.open(kit.system(), LaneSettings.server("n1", "127.0.0.1", 0))) {
-      TestProbe<Void> probe = kit.createTestProbe();
       Gfs gfs = serve(kit, lane);
       write(gfs, "/before/").forEach(file -> assertThat(file).succeedsWithin(LIMIT));
 
@@ -133,13 +132,13 @@ class HangingDiskTest {
       for (int i = 0; i < FILES; i++) {
         gfs.readString("/before/" + i);
       }
-      await(probe, "bad");
+      await("bad");
       assertThat(status.replicas()).isBetween(1, FILES - 8);
       write(gfs, "/meanwhile/").forEach(file -> assertThat(file).succeedsWithin(LIMIT));
       read(gfs, "/meanwhile/");
 
       answers.complete(null);
-      await(probe);
+      await();
       read(gfs, "/before/");
     } finally {
       answers.complete(null);

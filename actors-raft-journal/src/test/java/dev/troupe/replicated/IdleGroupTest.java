@@ -1,7 +1,7 @@
 package dev.troupe.replicated;
 
 import static dev.troupe.replicated.TestGroup.WAIT;
-import static dev.troupe.replicated.TestGroup.await;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.journal.TroupeJournal;
@@ -9,6 +9,7 @@ import dev.troupe.replicated.GroupMessage.Acquire;
 import dev.troupe.replicated.GroupMessage.Granted;
 import dev.troupe.replicated.GroupMessage.Leases;
 import dev.troupe.replicated.GroupMessage.ListLeases;
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -73,12 +74,11 @@ class IdleGroupTest {
       for (String lease : new String[] {"first", "second"}) {
         clock.expectNoMessage(Duration.ofMillis(500)); // the expirer comes to rest
         assertThat(await(leader.calls.ask(acquire(lease), WAIT))).isInstanceOf(Granted.class);
-        clock.awaitAssert(
+        Await.asserted(
             WAIT,
             () -> {
               GroupMessage held = await(leader.calls.ask(new ListLeases(), WAIT));
               assertThat(((Leases) held).all()).isEmpty();
-              return null;
             });
       }
     }

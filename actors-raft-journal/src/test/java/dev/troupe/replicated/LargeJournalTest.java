@@ -1,6 +1,6 @@
 package dev.troupe.replicated;
 
-import static dev.troupe.replicated.TestGroup.await;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * killed, read back, sent to a new member, and read there.
  */
 @Tag("soak")
+@Tag("processes")
 class LargeJournalTest {
   private static final int MEGABYTES = Integer.getInteger("soak.journal.megabytes", 10_000);
   private static final int EVENT_BYTES = 10_000;

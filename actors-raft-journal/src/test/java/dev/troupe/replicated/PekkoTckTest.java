@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import dev.troupe.journal.ScalaTests;
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ class PekkoTckTest {
       Runnable kill =
           () -> {
             if (begun.incrementAndGet() % tests == 0) {
-              kills.forEach(TestGroup::await);
+              kills.forEach(Await::await);
               int leader = group.leader();
               kills.add(
                   CompletableFuture.runAsync(() -> group.kill(leader))
@@ -71,7 +72,7 @@ class PekkoTckTest {
             }
           };
       Stream<DynamicTest> results = both(group.config(3, ""), group.config(4, ""), kill);
-      kills.forEach(TestGroup::await);
+      kills.forEach(Await::await);
       assertThat(kills).hasSizeGreaterThanOrEqualTo((JOURNAL_TESTS + SNAPSHOT_TESTS) / tests);
       return results;
     }

@@ -1,7 +1,7 @@
 package dev.troupe.replicated;
 
 import static dev.troupe.replicated.TestGroup.WAIT;
-import static dev.troupe.replicated.TestGroup.await;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.replicated.SingletonReply.Answered;

@@ -1,6 +1,6 @@
 package dev.troupe.replicated;
 
-import static dev.troupe.replicated.TestGroup.await;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,8 @@
 package dev.troupe.replicated;
 
+import static dev.troupe.testing.Await.await;
+import static dev.troupe.testing.TimeFactor.dilated;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.TroupeJournal;
@@ -10,15 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorSystem;
 
 /** ActorSystems in this JVM, with real sockets and disks. Nodes beyond the members are clients. */
 final class TestGroup implements AutoCloseable {
-  static final Duration WAIT = Duration.ofSeconds(60);
+  static final Duration WAIT = dilated(Duration.ofSeconds(60));
 
   private static final String SETTINGS =
       """
@@ -97,10 +98,6 @@ final class TestGroup implements AutoCloseable {
                       }
                     }));
     return await(found);
-  }
-
-  static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(2 * WAIT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   @Override

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.real.RealCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
 /** A snapshot that was damaged on a real disk while its node was down, and what to do about it. */
 @Order(1)
 @Tag("slow")
+@Tag("cluster")
 class DamagedSnapshotOnDiskTest {
 
   private static final List<String> THREE = List.of("n1", "n2", "n3");
@@ -116,7 +118,7 @@ class DamagedSnapshotOnDiskTest {
   /** So many that there is a snapshot, at each member that applies them. */
   private void write(String client) throws Exception {
     String[] groupAndNode = client.split("@");
-    await("a leader", () -> status(groupAndNode[0], groupAndNode[1]).commit() > 0);
+    Await.until("a leader", () -> status(groupAndNode[0], groupAndNode[1]).commit() > 0);
     List<FutureCall> calls = new ArrayList<>();
     for (int i = 0; i < WRITES; i++) {
       calls.add(new FutureCall(Call.Kind.WRITE, "k" + i + "=" + "v".repeat(100)));
@@ -125,18 +127,6 @@ class DamagedSnapshotOnDiskTest {
     for (FutureCall call : calls) {
       call.outcome.get(40, TimeUnit.SECONDS);
     }
-  }
-
-  private static void await(String what, Condition condition) throws Exception {
-    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (!condition.holds()) {
-      assertThat(System.nanoTime() - deadline).as("time for: " + what).isNegative();
-      TimeUnit.MILLISECONDS.sleep(20);
-    }
-  }
-
-  private interface Condition {
-    boolean holds() throws Exception;
   }
 
   private List<Path> snapshots(String group, String node) throws IOException {
@@ -163,10 +153,10 @@ class DamagedSnapshotOnDiskTest {
 
   /** One that the journal names: else the member would do without it. */
   private void awaitASnapshotOfTheJournal(String group, String node) throws Exception {
-    await("a snapshot", () -> status(group, node).snapshotIndex() > 0);
+    Await.until("a snapshot", () -> status(group, node).snapshotIndex() > 0);
     long last = status(group, node).lastIndex();
     call(group + "@n1", Call.Kind.WRITE, "one=more"); // journalled behind the snapshot's event
-    await("the journal", () -> status(group, node).disk().durableIndex() > last);
+    Await.until("the journal", () -> status(group, node).disk().durableIndex() > last);
   }
 
   private RaftStatus status(String group, String node) throws Exception {
@@ -234,7 +224,7 @@ class DamagedSnapshotOnDiskTest {
     }
     cluster.start("n1");
     start("bad", "n1", List.of("n1"));
-    await("a leader", () -> status("bad", "n1").leader().isPresent());
+    Await.until("a leader", () -> status("bad", "n1").leader().isPresent());
     assertThat(call("bad@n1", Call.Kind.READ, "k1")).isEqualTo("v".repeat(100));
     assertThat(stops).as("it was said once").isEmpty();
   }
@@ -264,7 +254,7 @@ class DamagedSnapshotOnDiskTest {
         "g@n4",
         raft("n4").start(GroupSpec.joining("g", "n4", addresses(four), AppendMachine::new)));
     String n4 = addresses(four).get("n4");
-    await("n1 knows that n3 does not lead any more", this::anotherLeads);
+    Await.until("n1 knows that n3 does not lead any more", this::anotherLeads);
     Duration limit = Duration.ofSeconds(30);
     assertThat(raft("n1").addMember("g", "n4", n4, limit).toCompletableFuture().get())
         .isInstanceOf(GroupAdmin.Done.class);

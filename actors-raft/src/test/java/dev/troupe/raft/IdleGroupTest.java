@@ -1,8 +1,10 @@
 package dev.troupe.raft;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.real.RealCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,9 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two groups on two nodes, whose logs may take 2 MiB of each. */
 @Tag("slow")
+@Tag("cluster")
 class IdleGroupTest {
   private static final List<String> NODES = List.of("n1", "n2");
-  private static final Duration LIMIT = Duration.ofSeconds(40);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(40));
 
   @TempDir Path dir;
   private final Map<String, GroupClient> clients = new TreeMap<>();
@@ -76,11 +79,8 @@ class IdleGroupTest {
   }
 
   private static void await(RealCluster cluster, Predicate<RaftStatus> holds) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
     for (String node : NODES) {
-      while (!holds.test(status(cluster, node))) {
-        assertThat(System.nanoTime() - deadline).as("%s", status(cluster, node)).isNegative();
-      }
+      Await.value(node + " is as wanted", LIMIT, () -> status(cluster, node), holds);
     }
   }
 

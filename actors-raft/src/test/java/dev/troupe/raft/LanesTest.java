@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -7,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.RaftMessage.TimeoutNow;
 import dev.troupe.raft.lane.LaneHello;
 import dev.troupe.raft.lane.Lanes;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LanesTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(20));
   private static final String NAME = "here";
 
   /** An actor system with lanes, and who takes what comes by them. */
@@ -98,11 +100,7 @@ class LanesTest {
 
   /** Sends until there is a lane; what is sent meanwhile would go another way. */
   private static void awaitLane(Node from, String to) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (!from.lanes().send(to, NAME, message(0))) {
-      assertThat(System.nanoTime() - deadline).as("a lane in time").isNegative();
-      Thread.onSpinWait();
-    }
+    Await.until("a lane", LIMIT, () -> from.lanes().send(to, NAME, message(0)));
   }
 
   /** What came in before this one is passed over. */
@@ -142,11 +140,7 @@ class LanesTest {
     stop(b);
     Node again = start(port, "");
     assertThat(again.address()).isEqualTo(address);
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (a.lanes().isUp(address)) {
-      assertThat(System.nanoTime() - deadline).as("the old one ends").isNegative();
-      Thread.onSpinWait();
-    }
+    Await.until("the old one ends", LIMIT, () -> !a.lanes().isUp(address));
     awaitLane(a, address);
     a.lanes().send(address, NAME, message(7));
     awaitMessage(again, message(7));

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -7,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.RaftMessage.TimeoutNow;
 import dev.troupe.raft.lane.Lanes;
 import dev.troupe.raft.lane.NodeLoop;
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Heartbeats of many groups between actor systems in one JVM, over real sockets. */
 class PekkoHubTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(20));
   private static final String GROUP = "g";
   private static final Duration HEARTBEAT = Duration.ofMillis(100);
   private static final RaftSettings.Coalescing ALWAYS =
@@ -142,10 +144,6 @@ class PekkoHubTest {
 
   /** The first bundle has made the one look for the other. */
   private static void awaitLane(Node from, Node to) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (!from.lanes().orElseThrow().isUp(to.address())) {
-      assertThat(System.nanoTime() - deadline).as("a lane in time").isNegative();
-      Thread.onSpinWait();
-    }
+    Await.until("a lane", LIMIT, () -> from.lanes().orElseThrow().isUp(to.address()));
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.real.RealCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** State machines on the members' thread, among real nodes. */
 @Tag("slow")
+@Tag("cluster")
 class QuickMachineTest {
 
   private static final List<String> THREE = List.of("n1", "n2", "n3");
@@ -152,11 +154,8 @@ class QuickMachineTest {
     return call.outcome.get(LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
-  private void await(String node, String group, long index) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
-    while (status(node, group).applied() < index) {
-      assertThat(System.nanoTime() - deadline).as("applied in time").isNegative();
-    }
+  private void await(String node, String group, long index) {
+    Await.until("applied in time", () -> status(node, group).applied() >= index);
   }
 
   private RaftStatus status(String node, String group) throws Exception {

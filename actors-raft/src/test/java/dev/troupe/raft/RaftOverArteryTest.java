@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,9 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three members over real sockets with real journals, in one JVM. */
 @Order(1)
 @Tag("slow")
+@Tag("cluster")
 class RaftOverArteryTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(30));
   private static final List<String> THREE = List.of("n1", "n2", "n3");
 
   @TempDir Path dir;

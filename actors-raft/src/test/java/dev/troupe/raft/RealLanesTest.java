@@ -1,10 +1,12 @@
 package dev.troupe.raft;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.real.RealCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -22,9 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Groups on the test kit's real nodes. With two members, each link is needed for every commit. */
 @Tag("slow")
+@Tag("cluster")
 class RealLanesTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(30));
   private static final List<String> NODES = List.of("n1", "n2");
   private static final String GROUP = "g";
   private static final String LANES = "troupe.raft.lane.enabled = on";
@@ -66,8 +68,7 @@ class RealLanesTest {
 
   private void startWithLanes() {
     start(LANES, LANES);
-    TestProbe.create(system("n1"))
-        .awaitAssert(LIMIT, () -> assertThat(hasLane("n1", "n2") && hasLane("n2", "n1")).isTrue());
+    Await.asserted(LIMIT, () -> assertThat(hasLane("n1", "n2") && hasLane("n2", "n1")).isTrue());
   }
 
   @AfterEach

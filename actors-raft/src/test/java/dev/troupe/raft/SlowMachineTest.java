@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.real.RealCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member whose state machine stands still for a while, among real ones on real threads. */
+@Tag("cluster")
 class SlowMachineTest {
 
   private static final List<String> THREE = List.of("n1", "n2", "n3");
@@ -110,10 +112,7 @@ class SlowMachineTest {
 
     gates.get(slow).countDown();
     long commit = status(leader).commit();
-    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (status(slow).applied() < commit) {
-      assertThat(System.nanoTime() - deadline).as("it catches up in time").isNegative();
-    }
+    Await.until("it catches up", () -> status(slow).applied() >= commit);
     assertThat(status(slow).term()).isEqualTo(term);
   }
 
@@ -139,10 +138,7 @@ class SlowMachineTest {
 
     gates.get(slow).countDown();
     long commit = status(leader).commit();
-    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (status(slow).applied() < commit) {
-      assertThat(System.nanoTime() - deadline).as("it catches up in time").isNegative();
-    }
+    Await.until("it catches up", () -> status(slow).applied() >= commit);
   }
 
   private long snapshotFiles(String node) throws IOException {

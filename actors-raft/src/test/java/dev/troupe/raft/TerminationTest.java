@@ -16,12 +16,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Once an ActorSystem has terminated, nothing changes its folder. */
 @Timeout(90)
+@Tag("cluster")
 class TerminationTest {
   @TempDir Path dir;
   private final CountDownLatch writing = new CountDownLatch(1);

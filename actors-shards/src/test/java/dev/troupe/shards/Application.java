@@ -1,5 +1,6 @@
 package dev.troupe.shards;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -7,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.voters.Voters;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +17,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.MemberStatus;
@@ -24,10 +25,11 @@ import redis.clients.jedis.Jedis;
 
 /** The members of an application's Pekko cluster, which find each other by their seed nodes. */
 final class Application implements AutoCloseable {
-  static final Duration LIMIT = Duration.ofSeconds(90);
+  static final Duration LIMIT = dilated(Duration.ofSeconds(90));
 
   private static final String OWN =
       """
+      troupe.journal.reserve-bytes = 4 MiB
       pekko.actor.provider = cluster
       pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %s }
       pekko.cluster {
@@ -98,11 +100,9 @@ final class Application implements AutoCloseable {
 
   private void awaitUp(char member) {
     ActorSystem<?> system = system(member);
-    TestProbe.create(system)
-        .awaitAssert(
-            LIMIT,
-            () ->
-                assertThat(Cluster.get(system).selfMember().status()).isEqualTo(MemberStatus.up()));
+    Await.asserted(
+        LIMIT,
+        () -> assertThat(Cluster.get(system).selfMember().status()).isEqualTo(MemberStatus.up()));
   }
 
   private void launch(char member, String seeds, String troupe) {

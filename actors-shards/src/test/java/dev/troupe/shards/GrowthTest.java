@@ -8,6 +8,7 @@ import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvStateMachine;
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -134,9 +135,8 @@ class GrowthTest {
       shop.redis('A', it -> it.set("seat", "ada"));
       shop.startIdle('A', "A");
       shop.start('B', "ABC");
-      TestProbe.create(shop.system('B'))
-          .awaitAssert(
-              LIMIT, () -> assertThat(shop.voters('B').current()).containsOnlyKeys(shop.name('A')));
+      Await.asserted(
+          LIMIT, () -> assertThat(shop.voters('B').current()).containsOnlyKeys(shop.name('A')));
       assertSeat(shop, 'A', "ada");
       assertSeat(shop, 'B', "ada");
     }
@@ -149,18 +149,17 @@ class GrowthTest {
       String journal = "include \"troupe-replicated\"";
       shop.startIdle('A', "A", journal, named(shop, "troupe.replicated.members", "A"));
       shop.startIdle('B', "A", journal, named(shop, "troupe.replicated.members", "B"));
-      TestProbe.create(shop.system('B'))
-          .awaitAssert(
-              LIMIT,
-              () ->
-                  assertThat(
-                          Raft.get(shop.system('B'))
-                              .status(LIMIT)
-                              .toCompletableFuture()
-                              .join()
-                              .get(0)
-                              .leader())
-                      .contains("A"));
+      Await.asserted(
+          LIMIT,
+          () ->
+              assertThat(
+                      Raft.get(shop.system('B'))
+                          .status(LIMIT)
+                          .toCompletableFuture()
+                          .join()
+                          .get(0)
+                          .leader())
+                  .contains("A"));
     }
   }
 

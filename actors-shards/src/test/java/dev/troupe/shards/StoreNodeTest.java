@@ -1,5 +1,6 @@
 package dev.troupe.shards;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +9,7 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,8 +34,9 @@ import redis.clients.jedis.Transaction;
 /** Jedis at voters, and at nodes that forward. */
 @Timeout(240)
 @Tag("slow")
+@Tag("cluster")
 class StoreNodeTest {
-  private static final Duration LIMIT = ofSeconds(60);
+  private static final Duration LIMIT = dilated(ofSeconds(60));
   private static final String PATIENT =
       """
       troupe.redis.request-timeout = 60s
@@ -67,8 +69,8 @@ class StoreNodeTest {
     return clients.get(clients.size() - 1);
   }
 
-  private <T> T await(Supplier<T> holds) {
-    return TestProbe.create(cluster.system("w1")).awaitAssert(LIMIT, holds::get);
+  private <T> T await(Callable<T> holds) {
+    return Await.success(LIMIT, holds);
   }
 
   private String leader() {

@@ -1,5 +1,6 @@
 package dev.troupe.shards;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +8,7 @@ import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,8 +31,9 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 @Tag("soak")
 @Timeout(600)
+@Tag("cluster")
 class TwelveNodesTest {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(2));
   private static final String SETTINGS =
       """
       troupe.kv.max-bytes = 4 MiB
@@ -80,10 +81,12 @@ class TwelveNodesTest {
 
     add(cluster.names().subList(3, 12));
     done(store("n1").spread(3));
-    await(() -> assertThat(hosting().nodes()).hasSize(12));
+    Await.asserted(LIMIT, () -> assertThat(hosting().nodes()).hasSize(12));
     done(store("n1").join(List.of("kv2", "kv3", "kv4")));
-    await(() -> assertThat(done(admin().placement()).transfers()).isEmpty());
-    nodes.forEach(node -> await(() -> assertThat(usage(node).bytes()).isLessThan(MAX_BYTES / 2)));
+    Await.asserted(LIMIT, () -> assertThat(done(admin().placement()).transfers()).isEmpty());
+    nodes.forEach(
+        node ->
+            Await.asserted(LIMIT, () -> assertThat(usage(node).bytes()).isLessThan(MAX_BYTES / 2)));
     fillTo(4 * ofThree);
     say("12 nodes hold %d keys".formatted(keys));
     showNodes();
@@ -91,9 +94,9 @@ class TwelveNodesTest {
     Load load = new Load(List.of(client("w9"), client("n2"), client("w2")));
     load.awaitMore();
     add(List.of("w10"));
-    await(() -> assertThat(hosting().nodes()).containsKey("w10"));
-    await(() -> assertThat(done(admin().retire("w1"))).isEmpty());
-    await(() -> assertThat(usage("w1").figures(0).bytes()).isZero());
+    Await.asserted(LIMIT, () -> assertThat(hosting().nodes()).containsKey("w10"));
+    Await.asserted(LIMIT, () -> assertThat(done(admin().retire("w1"))).isEmpty());
+    Await.asserted(LIMIT, () -> assertThat(usage("w1").figures(0).bytes()).isZero());
     cluster.stop("w1");
     nodes.remove("w1");
     load.awaitMore();
@@ -159,15 +162,6 @@ class TwelveNodesTest {
 
   private static <T> T done(CompletionStage<T> stage) {
     return stage.toCompletableFuture().join();
-  }
-
-  private void await(Runnable holds) {
-    Supplier<Boolean> check =
-        () -> {
-          holds.run();
-          return true;
-        };
-    TestProbe.create(cluster.system("n1")).awaitAssert(LIMIT, Duration.ofMillis(200), check::get);
   }
 
   /** All have the same length, and the shards take turns. */
@@ -247,7 +241,8 @@ class TwelveNodesTest {
 
     void awaitMore() {
       int before = rewritten.get();
-      await(() -> assertThat(rewritten.get() > before || running.isDone()).isTrue());
+      Await.asserted(
+          LIMIT, () -> assertThat(rewritten.get() > before || running.isDone()).isTrue());
     }
 
     void end() {

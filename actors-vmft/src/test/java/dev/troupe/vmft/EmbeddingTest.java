@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The README's example. */
 @Tag("slow")
+@Tag("cluster")
 class EmbeddingTest {
   @RegisterExtension TroupeCluster cluster = TroupeCluster.ofVoters(1).workers(1).with(VmNode::get);
 

@@ -1,5 +1,6 @@
 package dev.troupe.vmft;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,8 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real nodes with real sockets, and the built-in counter. */
+@Tag("cluster")
 class VmNodeTest {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(90));
   private static final String NAME = "counter";
   private static final GuestSpec SPEC = GuestSpec.of(NAME, 0);
 

@@ -1,5 +1,7 @@
 package dev.troupe.zookeeper;
 
+import static dev.troupe.testing.TimeFactor.dilated;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.Raft;
@@ -22,7 +24,7 @@ import org.apache.zookeeper.ZooKeeper;
 
 /** Members in this JVM, with real sockets and disks. */
 public final class TestEnsemble implements AutoCloseable {
-  public static final Duration LIMIT = Duration.ofSeconds(60);
+  public static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
   private final List<ActorSystem<?>> systems = new ArrayList<>();
   private final List<ZooKeeperMember> members = new ArrayList<>();

@@ -7,11 +7,11 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.TcpRelay;
 import java.io.EOFException;
 import java.net.SocketException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.zookeeper.KeeperException.QuotaExceededException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Quotas;
@@ -60,8 +59,7 @@ class ZooKeeperLimitsTest {
   }
 
   private static void await(TestEnsemble of, Predicate<ServerReport> condition) {
-    TestProbe.create(of.system(0))
-        .awaitAssert(LIMIT, Duration.ofMillis(10), () -> assertThat(report(of)).matches(condition));
+    Await.asserted(LIMIT, () -> assertThat(report(of)).matches(condition));
   }
 
   private static void create(String path, int bytes) throws Exception {

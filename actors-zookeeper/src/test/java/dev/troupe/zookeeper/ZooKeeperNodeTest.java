@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.testing.Await;
 import dev.troupe.zookeeper.client.ZooKeeperClient;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
+@Tag("cluster")
 class ZooKeeperNodeTest {
   private static final List<String> VOTERS = List.of("n1", "n2", "n3");
 
@@ -93,12 +94,11 @@ class ZooKeeperNodeTest {
 
   private static String leader(TroupeCluster cluster) {
     Raft raft = Raft.get(cluster.system("n1"));
-    return TestProbe.create(cluster.system("n1"))
-        .awaitAssert(
-            ofSeconds(60),
-            () -> {
-              RaftStatus own = raft.status(ofSeconds(5)).toCompletableFuture().join().get(0);
-              return own.leader().orElseThrow();
-            });
+    return Await.success(
+        ofSeconds(60),
+        () -> {
+          RaftStatus own = raft.status(ofSeconds(5)).toCompletableFuture().join().get(0);
+          return own.leader().orElseThrow();
+        });
   }
 }

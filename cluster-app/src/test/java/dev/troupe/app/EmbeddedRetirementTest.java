@@ -1,5 +1,7 @@
 package dev.troupe.app;
 
+import static dev.troupe.testing.Await.await;
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -21,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,8 +31,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** An application's only voter hands all systems to other members. */
 @Timeout(600)
 @Tag("soak")
+@Tag("node")
+@Tag("cluster")
 class EmbeddedRetirementTest {
-  private static final Duration LIMIT = Duration.ofSeconds(150);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(150));
   private static final Key VISITS = Key.of("visits");
 
   @RegisterExtension
@@ -46,10 +49,6 @@ class EmbeddedRetirementTest {
           .with(AuroraNode::get)
           .with(VmNode::get)
           .with(ZooKeeperNode::get);
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
-  }
 
   private Path shared() {
     return cluster.on("w2", FrangipaniNode::get).files().getPath("/shared");

@@ -1,5 +1,6 @@
 package dev.troupe.app;
 
+import static dev.troupe.testing.Await.await;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -28,9 +29,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +41,8 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 @Timeout(300)
 @Isolated("all lanes of the JVM share one logger")
+@Tag("node")
+@Tag("cluster")
 class ProtocolsOnPekkoTest {
   private static final String SETTINGS =
       """
@@ -186,10 +187,6 @@ class ProtocolsOnPekkoTest {
     Map<String, byte[]> rows =
         await(node.transactions().read(at -> at.scan(node.table("stock"), "a", "z")));
     assertThat(rows).containsEntry("k", value);
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(120, TimeUnit.SECONDS).join();
   }
 
   /** The lanes log each message that arrives; it is the last argument of the line. */

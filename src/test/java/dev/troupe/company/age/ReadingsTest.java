@@ -3,9 +3,11 @@ package dev.troupe.company.age;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.IntToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The soak of age tells a leak from a node that warms up, and from a single peak. */
+@Tag("node")
 class ReadingsTest {
 
   private static Readings threads(IntToLongFunction inRound) {

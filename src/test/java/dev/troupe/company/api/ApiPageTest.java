@@ -12,9 +12,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The manual's page on the API, the public types and the Javadoc's overviews agree. */
+@Tag("structure")
 class ApiPageTest {
 
   private static final String PAGE = "docs/reference/api.md";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * -Dapi.release=CHECKOUT} first makes that compiled checkout the last release.
  */
 @Tag("slow")
+@Tag("promises")
 public class CompatibilityTest {
 
   @Test

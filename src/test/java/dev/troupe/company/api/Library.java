@@ -19,12 +19,13 @@ record Library(String artifact, Path folder) {
   private static final Pattern PUBLIC_TYPE = Pattern.compile("(?m)^(@\\S+ )*public ");
   private static final String SOURCES = "src/main/java";
 
-  /** The modules of a checkout that have code, except the benchmarks, which are a program. */
+  /** The modules of a checkout that have code, except the benchmarks and our tests' helpers. */
   static List<Library> allIn(Path checkout) throws IOException {
     List<Library> libraries = new ArrayList<>();
     for (String module : matches(MODULE, checkout.resolve("pom.xml"))) {
       Path folder = checkout.resolve(module);
-      if (Files.isDirectory(folder.resolve(SOURCES)) && !module.equals("benchmarks")) {
+      if (Files.isDirectory(folder.resolve(SOURCES))
+          && !module.matches("benchmarks|foundation/test-support")) {
         libraries.add(new Library(matches(ARTIFACT, folder.resolve("pom.xml")).get(0), folder));
       }
     }

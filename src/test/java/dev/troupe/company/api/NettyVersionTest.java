@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the event loops of Netty 4.2 out of the libraries, since Spring Boot 3 selects 4.1. */
+@Tag("structure")
 class NettyVersionTest {
   private static final Pattern CHANNEL_CLASS = Pattern.compile("io/netty/channel/[\\w/]+");
 

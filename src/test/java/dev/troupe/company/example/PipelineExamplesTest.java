@@ -16,9 +16,11 @@ import dev.troupe.mapreduce.pipeline.Table;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the snippets of the page on pipelines. */
+@Tag("mapreduce")
 class PipelineExamplesTest {
   record Visit(String user, long time, Optional<Integer> rating) {}
 

@@ -3,7 +3,9 @@ package dev.troupe.company.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.company.Cli;
 import dev.troupe.company.QuickStart;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A chain with a key outlives kill -9 of its command, of its driver's node, and of all nodes. */
 @Tag("slow")
+@Tag("mapreduce")
+@Tag("processes")
 class BackgroundChainFaultsTest {
 
   /** Notes each driver's node and each mapped record, and waits for the test after each step. */
@@ -94,7 +98,7 @@ class BackgroundChainFaultsTest {
       trio.awaitWhole();
       troupe.awaitServices();
 
-      Commands.Outcome retry = troupe.run((Object[]) run).ok();
+      Cli.Outcome retry = troupe.run((Object[]) run).ok();
       assertThat(retry.err()).contains("has the key night");
       assertThat(troupe.run("gfs", "get", "/out/part-m-00000", folder.resolve("out")).status())
           .isZero();
@@ -104,7 +108,7 @@ class BackgroundChainFaultsTest {
       assertThat(listed.findValuesAsText("job")).containsExactly(retry.json().path("job").asText());
       assertThat(troupe.run("mr", "logs", retry.json().path("job").asText()).ok().out())
           .contains("==> driver, attempt 2", "driving");
-      Await.until(
+      Await.eventually(
           "the temporary files go",
           Trio.LIMIT,
           () -> !troupe.run("gfs", "ls", "/.mapreduce").ok().out().contains("_temporary"));
@@ -112,7 +116,7 @@ class BackgroundChainFaultsTest {
   }
 
   private void awaitNote(String name) {
-    Await.until("the chain has written " + name, Trio.LIMIT, () -> !notes(name).isEmpty());
+    Await.eventually("the chain has written " + name, Trio.LIMIT, () -> !notes(name).isEmpty());
   }
 
   private List<String> notes(String name) throws IOException {

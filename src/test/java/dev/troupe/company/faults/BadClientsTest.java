@@ -1,8 +1,10 @@
 package dev.troupe.company.faults;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that misbehave at a real node, the leader, while another client of it goes on. */
 @Tag("soak")
+@Tag("store")
+@Tag("processes")
 class BadClientsTest {
   private static final int IDLE = 10_000;
   private static final int GREEDY = 40;
@@ -43,7 +47,7 @@ class BadClientsTest {
   /** What ten thousand idle connections may cost. */
   private static final long MOST_MORE_MIB = 300;
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(20));
 
   /**
    * A machine that is busy with other tests may let the leader stand still for a second. Another
@@ -96,7 +100,7 @@ class BadClientsTest {
 
   private void awaitMoreOfTheHealthy(int count) {
     int wanted = healthy.count() + count;
-    Await.until(
+    Await.eventually(
         "a healthy client goes on",
         LIMIT,
         () -> {
@@ -139,7 +143,7 @@ class BadClientsTest {
         client.sendRaw(bytes.getBytes(ISO_8859_1));
         assertThat(client.isClosed()).as(bytes).isTrue();
       }
-      Await.until("one line in the log", LIMIT, () -> linesOfTheLog("WARN") > lines);
+      Await.eventually("one line in the log", LIMIT, () -> linesOfTheLog("WARN") > lines);
       assertThat(linesOfTheLog("WARN")).as(bytes).isEqualTo(lines + 1);
       awaitMoreOfTheHealthy(10);
     }
@@ -197,9 +201,9 @@ class BadClientsTest {
         }
       }
       // The others were refused so much that what is left fits into the system's own buffers.
-      Await.until(
+      Await.eventually(
           "some are closed", Trio.LIMIT, () -> linesOfTheLog("Closing Redis client") > lines);
-      Await.until("nothing is held for them", Trio.LIMIT, () -> bytesInFlight() < 1 << 20);
+      Await.eventually("nothing is held for them", Trio.LIMIT, () -> bytesInFlight() < 1 << 20);
     } finally {
       for (Resp client : greedy) {
         client.close();

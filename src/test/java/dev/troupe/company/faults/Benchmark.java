@@ -1,5 +1,6 @@
 package dev.troupe.company.faults;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,5 +1,8 @@
 package dev.troupe.company.faults;
 
+import static dev.troupe.testing.TimeFactor.dilated;
+
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -8,9 +11,9 @@ import java.time.Duration;
 abstract class Client {
 
   /** More than {@code client.request-timeout}, by as much as a busy machine may take. */
-  static final Duration REPLY_LIMIT = Duration.ofSeconds(20);
+  static final Duration REPLY_LIMIT = dilated(Duration.ofSeconds(20));
 
-  private static final Duration END_LIMIT = Duration.ofSeconds(60);
+  private static final Duration END_LIMIT = dilated(Duration.ofSeconds(60));
 
   final String name;
   final Acks acks;

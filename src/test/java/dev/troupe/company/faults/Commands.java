@@ -1,40 +1,13 @@
 package dev.troupe.company.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.app.cli.TroupeCommand;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.ArrayList;
-import java.util.List;
+import dev.troupe.company.Cli;
+import dev.troupe.company.Cli.Outcome;
+import dev.troupe.testing.Await;
+import java.util.stream.Stream;
 
 /** What users type, for the nodes of a {@link Trio}; it runs in this JVM, which is quicker. */
 public final class Commands {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
-
-  /** What came of a command. */
-  public record Outcome(int status, String out, String err) {
-
-    /** Fails the test unless all went well. */
-    Outcome ok() {
-      assertThat(status).as("exit status; %s%s", out, err).isZero();
-      return this;
-    }
-
-    /** Fails the test unless it was refused with these words, and without a stack trace. */
-    void refused(String... words) {
-      assertThat(status).as("exit status; %s%s", out, err).isIn(1, 2);
-      assertThat(err).contains(words).doesNotContain("\tat dev.troupe.", "Exception in thread");
-    }
-
-    JsonNode json() throws IOException {
-      return JSON.readTree(out);
-    }
-  }
 
   private final Trio trio;
 
@@ -43,25 +16,16 @@ public final class Commands {
   }
 
   public Outcome run(Object... words) {
-    List<String> all = new ArrayList<>();
-    for (Object word : words) {
-      all.add(word.toString());
-    }
-    all.add("--base-port=" + trio.basePort());
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    int status =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(out, true))
-            .setErr(new PrintWriter(err, true))
-            .execute(all.toArray(String[]::new));
-    return new Outcome(status, out.toString(), err.toString());
+    return Cli.execute(
+        Stream.concat(Stream.of(words), Stream.of("--base-port=" + trio.basePort()))
+            .map(Object::toString)
+            .toArray(String[]::new));
   }
 
   /** Waits until all three nodes play in GFS and MapReduce, and have heard of the master. */
   void awaitServices() {
     for (int node : Trio.ALL) {
-      Await.until(
+      Await.eventually(
           "n" + (node + 1) + " plays its services",
           Trio.LIMIT,
           () -> {
@@ -75,7 +39,7 @@ public final class Commands {
 
   /** Waits until each chunk of a file is on so many nodes. */
   void awaitReplicas(String path, int replicas) {
-    Await.until(
+    Await.eventually(
         path + " has " + replicas + " replicas of each chunk",
         Trio.LIMIT,
         () -> {

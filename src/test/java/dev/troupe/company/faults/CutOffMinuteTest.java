@@ -3,6 +3,7 @@ package dev.troupe.company.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * others go on, and when the links are back all three serve.
  */
 @Tag("soak")
+@Tag("raft")
+@Tag("processes")
 class CutOffMinuteTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -47,7 +50,7 @@ class CutOffMinuteTest {
       write(trio, other);
       trio.links().cutOff(cut);
       long heal = System.nanoTime() + MINUTE.toNanos();
-      Await.until("the others serve", Trio.LIMIT, () -> trio.leader().orElse(cut) != cut);
+      Await.eventually("the others serve", Trio.LIMIT, () -> trio.leader().orElse(cut) != cut);
       CompletableFuture<Void> behind = CompletableFuture.runAsync(() -> refuse(trio, cut, heal));
       while (System.nanoTime() < heal) {
         write(trio, other);
@@ -57,7 +60,7 @@ class CutOffMinuteTest {
       trio.links().heal();
       trio.awaitWhole();
       Trio.ALL.forEach(node -> assertServed(trio, node));
-      Await.until("each node sees all in the cluster", Trio.LIMIT, () -> nobodyIsLost(trio));
+      Await.eventually("each node sees all in the cluster", Trio.LIMIT, () -> nobodyIsLost(trio));
       assertThat(Trio.ALL.stream().map(i -> trio.process(i).pid())).isEqualTo(pids);
       assertThat(refusals).isPositive();
       System.out.printf("%d writes beside the cut, %d refused behind it%n", writes, refusals);
@@ -101,7 +104,7 @@ class CutOffMinuteTest {
   }
 
   private void assertServed(Trio trio, int node) {
-    Await.until(
+    Await.eventually(
         "n" + (node + 1) + " serves",
         Trio.LIMIT,
         () -> {

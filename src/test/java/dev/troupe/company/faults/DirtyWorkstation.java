@@ -2,6 +2,7 @@ package dev.troupe.company.faults;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
@@ -29,7 +30,7 @@ public final class DirtyWorkstation {
         open.write(UTF_8.encode("unwritten"), 0);
         Files.writeString(folder.resolve("unwritten"), "unwritten");
         System.out.println("is dirty");
-        Await.until(
+        Await.eventually(
             "the sign to go on", Duration.ofMinutes(5), () -> Files.exists(Path.of(arguments[2])));
         open.write(UTF_8.encode("late"), 0);
         open.force(true);

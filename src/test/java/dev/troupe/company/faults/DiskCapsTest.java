@@ -1,5 +1,6 @@
 package dev.troupe.company.faults;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.shards.StoreNode;
+import dev.troupe.testing.Await;
 import dev.troupe.vmft.GuestSpec;
 import dev.troupe.vmft.VmNode;
 import dev.troupe.vmft.wasm.WasmLoader;
@@ -46,8 +48,10 @@ import redis.clients.jedis.Jedis;
 
 /** Each embedded system stops at its cap, still reads and deletes, and then grows again. */
 @Tag("slow")
+@Tag("node")
+@Tag("cluster")
 class DiskCapsTest {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(90));
 
   @RegisterExtension
   static final TroupeCluster CLUSTER =
@@ -90,7 +94,7 @@ class DiskCapsTest {
 
   private Throwable refusalOf(Write write) {
     AtomicReference<Throwable> refusal = new AtomicReference<>();
-    Await.until(
+    Await.eventually(
         "a write is refused",
         LIMIT,
         () -> {
@@ -103,7 +107,8 @@ class DiskCapsTest {
   }
 
   private void awaitRoomFor(Write write) {
-    Await.until("there is room", LIMIT, () -> catchThrowable(() -> write.item(++written)) == null);
+    Await.eventually(
+        "there is room", LIMIT, () -> catchThrowable(() -> write.item(++written)) == null);
   }
 
   @Test

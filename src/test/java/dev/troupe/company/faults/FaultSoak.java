@@ -2,6 +2,7 @@ package dev.troupe.company.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.judge.Register;
@@ -25,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dsoak.lanes} puts Raft on its lanes. The report is printed, and left in {@code target/soak}.
  */
 @Tag("soak")
+@Tag("store")
+@Tag("raft")
+@Tag("processes")
 class FaultSoak {
   private static final Duration MINUTES =
       Duration.ofMinutes(Integer.getInteger("soak.minutes", 20));
@@ -134,7 +138,8 @@ class FaultSoak {
   private void awaitAnswers(String after, SocketHistory clients) {
     int before = clients.answers();
     long from = System.nanoTime();
-    Await.until("the nodes serve again", SERVES_AGAIN, () -> clients.answers() >= before + ANSWERS);
+    Await.eventually(
+        "the nodes serve again", SERVES_AGAIN, () -> clients.answers() >= before + ANSWERS);
     waits.add("%s%.1f".formatted(after, (System.nanoTime() - from) / 1e9));
   }
 

@@ -8,6 +8,7 @@ import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.company.QuickStart;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.JavaProcess;
 import java.io.IOException;
 import java.net.URI;
@@ -35,6 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Frangipani on real processes that are killed, frozen, added and filled. fsck judges each case.
  */
 @Tag("soak")
+@Tag("frangipani")
+@Tag("client")
+@Tag("processes")
+@Tag("root")
 class FrangipaniSoak {
   @TempDir static Path folder;
   private static SmallDisks disks;
@@ -134,7 +139,7 @@ class FrangipaniSoak {
         long enough = petal(2).path("usedBytes").asLong() + ((6L + 5 * round) << 20);
         Process put = sftp(0, "put " + source + " " + target);
         try {
-          Await.until(
+          Await.eventually(
               "a part is in Petal", Trio.LIMIT, () -> petal(2).path("usedBytes").asLong() > enough);
           trio.process(0).kill9();
           assertThat(put.waitFor()).as("the kill came during the upload").isNotZero();
@@ -195,7 +200,7 @@ class FrangipaniSoak {
       fourth.awaitLine("n4 serves", Trio.LIMIT);
       load.awaitMore();
       troupe.run("members", "add", "n4", "127.0.0.1:" + place.cluster(), "--timeout=60").ok();
-      Await.until(
+      Await.eventually(
           "n4 has partitions",
           Trio.LIMIT,
           () -> petal(0).path("replicaSets").toString().contains("n4"));
@@ -211,7 +216,7 @@ class FrangipaniSoak {
       load.awaitMore();
       assertThat(troupe.run("members", "remove", "n4").ok().err()).contains("may be switched off");
       fourth.terminate();
-      Await.until(
+      Await.eventually(
           "the others have all partitions",
           Trio.LIMIT,
           () -> petal(0).path("replicaSets").toString().equals("[[\"n1\",\"n2\",\"n3\"]]"));
@@ -260,7 +265,8 @@ class FrangipaniSoak {
               "/dev/zero",
               file.toString(),
               "--base-port=" + trio.basePort())) {
-        Await.until("a draft", Trio.LIMIT, () -> FileTrees.children(file.getParent()).size() == 2);
+        Await.eventually(
+            "a draft", Trio.LIMIT, () -> FileTrees.children(file.getParent()).size() == 2);
         endless.terminate();
         endless.awaitExit(Trio.LIMIT);
       }
@@ -278,7 +284,7 @@ class FrangipaniSoak {
   }
 
   private static void awaitAllCopies() {
-    Await.until(
+    Await.eventually(
         "three copies of all partitions",
         Trio.LIMIT,
         () ->

@@ -1,5 +1,6 @@
 package dev.troupe.company.faults;
 
+import dev.troupe.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The leader's disk, a real small one, is filled by somebody else; then there is room again. */
 @Tag("slow")
+@Tag("journal")
+@Tag("client")
+@Tag("processes")
+@Tag("root")
 class FullDiskTest {
   private static final String SMALL_DISK =
       """
@@ -47,8 +52,8 @@ class FullDiskTest {
         KillRun load = new KillRun(trio, folder, 3, 2, BETWEEN, false)) {
       int full = trio.awaitLeader();
       disks.fill(full, "filler", 12 << 20);
-      Await.until("another leads", Trio.LIMIT, () -> trio.leader().orElse(full) != full);
-      Await.until(
+      Await.eventually("another leads", Trio.LIMIT, () -> trio.leader().orElse(full) != full);
+      Await.eventually(
           "it says so", Trio.LIMIT, () -> Files.readString(trio.logFile(full)).contains("full"));
       load.awaitMoreWrites(200);
       disks.fill(full, "filler2", 0);

@@ -3,6 +3,8 @@ package dev.troupe.company.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.company.Cli;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** GFS as its users meet it, with odd files, damaged ones, full disks and nodes that fail. */
 @Tag("slow")
+@Tag("gfs")
+@Tag("processes")
+@Tag("root")
 class GfsFaultsTest {
 
   private static final int CHUNK = 64 << 10;
@@ -163,7 +168,7 @@ class GfsFaultsTest {
     Files.delete(chunks(2).resolve(mine.get(2)));
     Files.delete(chunks(0).resolve(mine.get(3).replace("chunk", "sums")));
     Files.write(chunks(2).resolve(mine.get(5)), new byte[0]);
-    Await.until(
+    Await.eventually(
         "all replicas are as they were",
         Trio.LIMIT,
         () -> {
@@ -199,11 +204,11 @@ class GfsFaultsTest {
     int master = master();
     int other = (master + 1) % Trio.NODES;
     List<String> before = replicas(other);
-    CompletableFuture<Commands.Outcome> put =
+    CompletableFuture<Cli.Outcome> put =
         CompletableFuture.supplyAsync(() -> troupe.run("gfs", "put", large, "/large"));
-    CompletableFuture<Commands.Outcome> append =
+    CompletableFuture<Cli.Outcome> append =
         CompletableFuture.supplyAsync(() -> troupe.run("gfs", "append", "--lines", lines, "/log"));
-    Await.until(
+    Await.eventually(
         "it is being written", Trio.LIMIT, () -> replicas(other).size() > before.size() + 2);
     trio.process(other).kill9();
     trio.start(other);
@@ -245,7 +250,7 @@ class GfsFaultsTest {
   }
 
   private static void awaitFree(int node, boolean room) {
-    Await.until(
+    Await.eventually(
         "n" + (node + 1) + (room ? " has room" : " is full"),
         Trio.LIMIT,
         () -> trio.status(node).at("/services/gfs/freeBytes").asLong(-1) > 0 == room);

@@ -1,7 +1,10 @@
 package dev.troupe.company.faults;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.company.Cli;
+import dev.troupe.testing.Await;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
  * often a worker is killed meanwhile, {@code -Dsoak.seed=S} draws others.
  */
 @Tag("soak")
+@Tag("mapreduce")
+@Tag("gfs")
+@Tag("processes")
 class GfsSoak {
 
   private static final long FILE = Long.getLong("soak.gfs.megabytes", 2048) << 20;
@@ -43,7 +49,7 @@ class GfsSoak {
   private static final int LINE = 200 << 20;
 
   /** For as much as is written between two kills. */
-  private static final Duration LIMIT = Duration.ofMinutes(10);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(10));
 
   @TempDir Path folder;
   private final Random random = new Random(SEED);
@@ -64,7 +70,7 @@ class GfsSoak {
       Commands troupe = new Commands(trio);
       troupe.awaitServices();
       CompletableFuture<Void> copied = CompletableFuture.runAsync(() -> copy(troupe, file));
-      Await.until(
+      Await.eventually(
           "a part is stored",
           LIMIT,
           () -> copied.isDone() || trio.status(1).at(USED).asLong() >= FILE / 5);
@@ -103,7 +109,7 @@ class GfsSoak {
       troupe.awaitServices();
       troupe.run("gfs", "put", "--chunk-size", 16 << 20, file, "/text").ok();
       Files.delete(file);
-      CompletableFuture<Commands.Outcome> job =
+      CompletableFuture<Cli.Outcome> job =
           CompletableFuture.supplyAsync(() -> troupe.run("mr", "wordcount", "/text", "/counted"));
       // The coordinator's node is a worker too, but is spared: the job waits while it is down.
       // MastersSoak kills it.

@@ -2,6 +2,7 @@ package dev.troupe.company.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.judge.BankJudge;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  * its transfers add up to.
  */
 @Tag("soak")
+@Tag("store")
+@Tag("processes")
 class HistoriesTest {
 
   /** So small that versions of keys come back from snapshots, too. */
@@ -60,7 +63,7 @@ class HistoriesTest {
     trio.process(leader).kill9();
     int answers = registers.answers();
     int made = tellers.made();
-    Await.until(
+    Await.eventually(
         "service again",
         Trio.LIMIT,
         () -> registers.answers() > answers + 100 && tellers.made() > made + 50);

@@ -1,7 +1,9 @@
 package dev.troupe.company.faults;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * came of it. Every second kill or so hits the leader.
  */
 final class KillRun implements AutoCloseable {
-  private static final Duration NEXT_WRITE_LIMIT = Duration.ofSeconds(60);
+  private static final Duration NEXT_WRITE_LIMIT = dilated(Duration.ofSeconds(60));
 
   private final Trio trio;
   private final Acks acks = new Acks();
@@ -136,7 +138,7 @@ final class KillRun implements AutoCloseable {
 
   void awaitMoreWrites(int count) {
     long wanted = acks.acknowledged.sum() + count;
-    Await.until("more writes", Trio.LIMIT, () -> acks.acknowledged.sum() >= wanted);
+    Await.eventually("more writes", Trio.LIMIT, () -> acks.acknowledged.sum() >= wanted);
   }
 
   /** See {@link Acks#takeLongestPause}. */

@@ -16,6 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
  * target/soak}.
  */
 @Tag("soak")
+@Tag("store")
+@Tag("raft")
+@Tag("client")
+@Tag("processes")
 class KillSoak {
 
   /** The heap's limit and what a JVM, RocksDB and Netty need beside it. */

@@ -10,6 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@link KillSoak} in twelve seconds, with bounds for a busy machine. */
 @Tag("soak")
+@Tag("store")
+@Tag("client")
+@Tag("processes")
 class KillTest {
   private static final Duration BETWEEN = Duration.ofMillis(5);
 

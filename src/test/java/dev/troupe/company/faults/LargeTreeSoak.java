@@ -6,6 +6,7 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 @Timeout(900)
 @SuppressWarnings("try") // ZooKeeper's close may be interrupted
+@Tag("zookeeper")
+@Tag("processes")
 class LargeTreeSoak {
   private static final int ZNODES = 10_000;
   private static final int BYTES = 100_000;
@@ -66,7 +69,7 @@ class LargeTreeSoak {
       long killed = System.nanoTime();
       trio.startAll();
       // A member that loads its snapshot closes the connections that it has taken meanwhile.
-      Await.until(
+      Await.eventually(
           "n2 has loaded its tree",
           Trio.LIMIT,
           () -> trio.status(1).at("/services/zookeeper/znodes").asLong() > ZNODES);
@@ -138,7 +141,7 @@ class LargeTreeSoak {
   }
 
   private static ZooKeeper client(Trio trio, int node) throws Exception {
-    Await.until(
+    Await.eventually(
         "ZooKeeper's group has a leader",
         Trio.LIMIT,
         () -> !trio.status(node).at("/services/zookeeper/leader").asText("").isEmpty());

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.Place;
+import dev.troupe.company.Cli;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -30,6 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** MapReduce as its users meet it, with odd text, jobs that misbehave and nodes that fail. */
 @Tag("slow")
+@Tag("mapreduce")
+@Tag("processes")
 class MapReduceFaultsTest {
 
   private static final String TEXT =
@@ -141,7 +145,7 @@ class MapReduceFaultsTest {
     "eat, job.heap-megabytes",
   })
   void aJobThatMisbehavesEndsWithTheCause(String how, String cause) {
-    Commands.Outcome outcome =
+    Cli.Outcome outcome =
         troupe.run(
             "mr",
             "run",
@@ -199,15 +203,15 @@ class MapReduceFaultsTest {
     }
     Path file = Files.writeString(folder.resolve("many"), text);
     troupe.run("gfs", "put", "--chunk-size", 256 << 10, file, "/many").ok();
-    CompletableFuture<Commands.Outcome> job =
+    CompletableFuture<Cli.Outcome> job =
         CompletableFuture.supplyAsync(() -> troupe.run("mr", "wordcount", "/many", "/counted"));
     int first = coordinator();
     int killed = (first + 1) % Trio.NODES;
     int frozen = (first + 2) % Trio.NODES;
-    Await.until("it has a task", Trio.LIMIT, () -> running(killed) > 0);
+    Await.eventually("it has a task", Trio.LIMIT, () -> running(killed) > 0);
     trio.process(killed).kill9();
     trio.start(killed);
-    Await.until("it has a task", Trio.LIMIT, () -> job.isDone() || running(frozen) > 0);
+    Await.eventually("it has a task", Trio.LIMIT, () -> job.isDone() || running(frozen) > 0);
     trio.process(frozen).sigstop();
     try {
       job.get().ok();
@@ -236,7 +240,7 @@ class MapReduceFaultsTest {
             "troupe_lane_received_messages_total",
             "troupe_lane_received_bytes_total")) {
       assertThat(before).containsKey(name);
-      Await.until(name + " rises", Trio.LIMIT, () -> metrics().get(name) > before.get(name));
+      Await.eventually(name + " rises", Trio.LIMIT, () -> metrics().get(name) > before.get(name));
     }
     Map<String, Double> after = metrics();
     assertThat(
@@ -269,8 +273,8 @@ class MapReduceFaultsTest {
   @Test
   void aJobInTheBackgroundIsListedAndKilled() throws IOException {
     String job = inBackground(jar, "Misbehaving", "how=loop", "/text", "/killed");
-    Await.until("a task runs", Trio.LIMIT, () -> status(job).at("/map/running").asInt() > 0);
-    Await.until(
+    Await.eventually("a task runs", Trio.LIMIT, () -> status(job).at("/map/running").asInt() > 0);
+    Await.eventually(
         "the metrics show it",
         Trio.LIMIT,
         () -> metrics().get(JOBS) == 1 && metrics().get(ATTEMPTS) > 0);
@@ -280,7 +284,7 @@ class MapReduceFaultsTest {
         .filteredOn(one -> one.path("job").asText().equals(job))
         .extracting(one -> one.path("phase").asText())
         .containsExactly("failed");
-    Await.until(
+    Await.eventually(
         "nothing runs", Trio.LIMIT, () -> metrics().get(JOBS) == 0 && metrics().get(ATTEMPTS) == 0);
     troupe.run("gfs", "stat", "/killed").refused("there is no /killed");
     troupe.run("mr", "status", "unheard-of").refused("unheard-of");
@@ -296,14 +300,15 @@ class MapReduceFaultsTest {
     Path gate = folder.resolve("gate");
     Path gated = UserJobs.compile(folder, "Gated", UserJobs.GATED);
     String job = inBackground(gated, "Gated", "gate=" + gate, "/log", "/log-counted");
-    Await.until("a map task is done", Trio.LIMIT, () -> status(job).at("/map/done").asInt() > 0);
+    Await.eventually(
+        "a map task is done", Trio.LIMIT, () -> status(job).at("/map/done").asInt() > 0);
     assertThat(status(job).path("phase").asText()).isEqualTo("mapping");
     int coordinator = coordinator();
     trio.process(coordinator).kill9();
     Files.createFile(gate);
     trio.start(coordinator);
     troupe.awaitServices();
-    Await.until("the job ends", Trio.LIMIT, () -> status(job).hasNonNull("ended"));
+    Await.eventually("the job ends", Trio.LIMIT, () -> status(job).hasNonNull("ended"));
     assertThat(troupe.run("mr", "status", job).ok().out())
         .contains("is done", " 520  map input records");
     assertThat(result("/log-counted")).isEqualTo(expected);

@@ -12,6 +12,7 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.JavaProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The node with the master of GFS and the coordinators fails, and another takes over. */
 @Tag("soak")
+@Tag("mapreduce")
+@Tag("gfs")
+@Tag("processes")
 class MastersSoak {
   private static final int FILES = Integer.getInteger("soak.masters.files", 100_000);
   private static final int COPIES = Integer.getInteger("soak.masters.copies", 9);
@@ -127,7 +131,7 @@ class MastersSoak {
     switch (harm) {
       case KILLED -> trio.start(victim);
       case FROZEN -> {
-        Await.until("a minute", Trio.LIMIT, () -> System.nanoTime() - began > 60e9);
+        Await.eventually("a minute", Trio.LIMIT, () -> System.nanoTime() - began > 60e9);
         trio.process(victim).sigcont();
       }
       case CUT_OFF -> trio.links().heal();
@@ -147,7 +151,7 @@ class MastersSoak {
   private static JobStatus when(
       MapReduceConnection client, String job, Predicate<JobStatus> wanted) {
     AtomicReference<JobStatus> last = new AtomicReference<>();
-    Await.until(
+    Await.eventually(
         job + " goes on",
         Trio.LIMIT,
         () -> wanted.test(last.updateAndGet(old -> await(client.jobs().status(job)))));
@@ -205,7 +209,7 @@ class MastersSoak {
   private static int active(Trio trio) {
     new Commands(trio).awaitServices();
     Set<String> named = new HashSet<>();
-    Await.until(
+    Await.eventually(
         "all name one master",
         Trio.LIMIT,
         () -> {
@@ -244,7 +248,7 @@ class MastersSoak {
 
     void awaitMore() {
       int wanted = acknowledged.size() + 10;
-      Await.until(
+      Await.eventually(
           "files are written", Trio.LIMIT, () -> writing.isDone() || acknowledged.size() >= wanted);
       writing.getNow(null);
     }

@@ -3,6 +3,7 @@ package dev.troupe.company.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A majority, or all, of the nodes away: errors in time, then full service without a hand. */
 @Tag("soak")
+@Tag("store")
+@Tag("processes")
 class OutageTest {
 
   /** {@code client.request-timeout}, and what a busy machine may add. */
@@ -55,7 +58,7 @@ class OutageTest {
   }
 
   private static void awaitServed(int node, String value) {
-    Await.until(
+    Await.eventually(
         "n" + (node + 1) + " serves what was acknowledged",
         Trio.LIMIT,
         () -> {

@@ -1,5 +1,6 @@
 package dev.troupe.company.faults;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lettuce.core.KeyValue;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,8 +36,11 @@ import redis.clients.jedis.params.SetParams;
  * Redis' clients as they are, with what they say by default, at each of three nodes: two of those
  * are followers. What was written through one node is read through the next.
  */
+@Tag("store")
+@Tag("client")
+@Tag("processes")
 class RealClientsTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(30));
   private static final int PIPELINED = 2_000;
   private static final int APPENDS = 1_000;
   private static final double MOST_MILLIS_PER_APPEND = 33.3;

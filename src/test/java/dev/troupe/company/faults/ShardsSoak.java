@@ -19,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
  * s.
  */
 @Tag("soak")
+@Tag("store")
+@Tag("client")
+@Tag("processes")
 class ShardsSoak {
   private static final Duration TIME = Duration.ofMinutes(Integer.getInteger("soak.minutes", 2));
 

@@ -3,6 +3,7 @@ package dev.troupe.company.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import io.lettuce.core.ScanIterator;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.SlotHash;
@@ -35,6 +36,9 @@ import redis.clients.jedis.resps.ScanResult;
  * kv3.
  */
 @Tag("slow")
+@Tag("store")
+@Tag("client")
+@Tag("processes")
 class ShardsTest {
   @TempDir static Path folder;
   private static Trio trio;
@@ -54,7 +58,7 @@ class ShardsTest {
         .contains("kv3   21 shards: 43-63");
     String kept = with(1, client -> client.get("a"));
     assertThat(kept).isEqualTo("from before");
-    Await.until(
+    Await.eventually(
         "each node leads one group",
         Trio.LIMIT,
         () -> Trio.ALL.stream().allMatch(ShardsTest::leadsAGroup));
@@ -69,7 +73,7 @@ class ShardsTest {
   }
 
   private static void awaitMasters(List<Integer> nodes) {
-    Await.until(
+    Await.eventually(
         nodes.size() + " masters agree on the slots",
         Trio.LIMIT,
         () ->
@@ -169,7 +173,7 @@ class ShardsTest {
         "keys=%s,expires=%s,".formatted(own.size(), keys.stream().limit(100).filter(isOwn).count());
     try (Jedis master = new Jedis("127.0.0.1", slotsPort(0), 60_000)) {
       // The deadlines are counted at this node's members, which may be a moment behind.
-      Await.until(keyspace, Trio.LIMIT, () -> master.info("keyspace").contains(keyspace));
+      Await.eventually(keyspace, Trio.LIMIT, () -> master.info("keyspace").contains(keyspace));
       assertThat(master.keys("*")).containsExactlyInAnyOrderElementsOf(own);
       assertThat(master.randomKey()).isIn(own);
       master.flushDB();
@@ -307,7 +311,7 @@ class ShardsTest {
 
   @Test
   void aScriptIsKnownInEachGroupAndReachesTheSlotsOfItsKeys() {
-    Await.until("scripts are served", Trio.LIMIT, () -> plain.eval("return 1").equals(1L));
+    Await.eventually("scripts are served", Trio.LIMIT, () -> plain.eval("return 1").equals(1L));
     String digest =
         plain.scriptLoad("return redis.call('incr', KEYS[1]) + redis.call('incr', KEYS[2])");
     assertThat(plain.evalsha(digest, 2, "a", "c")).isEqualTo(2L);
@@ -335,7 +339,7 @@ class ShardsTest {
     troupe.run("shards", "join", "masters").refused("is no group");
     troupe.run("tx", "resolve", "kv", "1-1", "abort").refused("warning", "--force");
     troupe.run("tx", "resolve", "kv", "1-1", "abort", "--force").refused("not in doubt");
-    Await.until(
+    Await.eventually(
         "all have ended",
         Trio.LIMIT,
         () -> troupe.run("tx", "in-doubt").ok().out().contains("no transaction"));

@@ -1,5 +1,6 @@
 package dev.troupe.company.faults;
 
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.History.Operation;
 import dev.troupe.testkit.judge.Register;

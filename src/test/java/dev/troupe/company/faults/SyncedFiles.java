@@ -2,6 +2,7 @@ package dev.troupe.company.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -53,7 +54,8 @@ final class SyncedFiles implements AutoCloseable {
 
   void awaitMore() {
     int wanted = acknowledged.get() + 20;
-    Await.until("more files", Trio.LIMIT, () -> writing.isDone() || acknowledged.get() >= wanted);
+    Await.eventually(
+        "more files", Trio.LIMIT, () -> writing.isDone() || acknowledged.get() >= wanted);
     writing.getNow(null);
   }
 

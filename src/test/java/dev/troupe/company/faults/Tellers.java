@@ -1,6 +1,7 @@
 package dev.troupe.company.faults;
 
 import dev.troupe.company.faults.TellerConnection.Outcome;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.judge.BankJudge.ReadAll;
 import dev.troupe.testkit.judge.BankJudge.Transfer;
 import dev.troupe.testkit.judge.History;

@@ -1,13 +1,16 @@
 package dev.troupe.company.faults;
 
+import static dev.troupe.testing.TimeFactor.dilated;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.app.ops.NodeLauncher;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
 import dev.troupe.company.QuickStart;
+import dev.troupe.company.TestCluster;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.JavaProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,21 +27,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Three nodes of the product as processes of their own, 0 to 2, to be killed, frozen and cut. */
+/**
+ * A {@link TestCluster} of three whose processes, 0 to 2, the test starts, kills, freezes and cuts.
+ */
 public final class Trio implements AutoCloseable {
 
   public static final int NODES = 3;
   public static final List<Integer> ALL = List.of(0, 1, 2);
 
   /** For starts and elections on a busy machine. */
-  public static final Duration LIMIT = Duration.ofMinutes(3);
+  public static final Duration LIMIT = dilated(Duration.ofMinutes(3));
 
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(2);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path folder;
   private final Path[] data = new Path[NODES];
-  private final int basePort = Ports.freeBase(NODES);
+  private final TestCluster cluster;
   private final JavaProcess[] processes = new JavaProcess[NODES];
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(STATUS_LIMIT).build();
   private String settings = "troupe.redis.request-timeout = 5 s\n"; // for a busy machine
@@ -50,6 +55,7 @@ public final class Trio implements AutoCloseable {
 
   public Trio(Path folder) {
     this.folder = folder;
+    cluster = new TestCluster(folder, NODES);
     ALL.forEach(i -> data[i] = folder.resolve("n" + (i + 1)));
   }
 
@@ -80,6 +86,7 @@ public final class Trio implements AutoCloseable {
   /** Where a node keeps its data, if not in the folder of all. */
   public Trio dataOf(int i, Path place) {
     data[i] = place;
+    cluster.watchLogs(logFile(i));
     return this;
   }
 
@@ -108,7 +115,7 @@ public final class Trio implements AutoCloseable {
       ALL.forEach(this::start);
       awaitWhole();
       if (lanes) { // else a test of the lanes would be one of Artery
-        ALL.forEach(i -> Await.until("a lane from node " + i, LIMIT, () -> hasLane(i)));
+        ALL.forEach(i -> Await.eventually("a lane from node " + i, LIMIT, () -> hasLane(i)));
       }
       return this;
     } catch (RuntimeException | Error e) {
@@ -209,7 +216,7 @@ public final class Trio implements AutoCloseable {
 
   /** From which the ports of all nodes are counted, as commands know them. */
   int basePort() {
-    return basePort;
+    return cluster.basePort();
   }
 
   /** Where a node keeps its data. */
@@ -234,7 +241,7 @@ public final class Trio implements AutoCloseable {
   }
 
   public Place place(int i) {
-    return Place.of(folder, basePort, i + 1);
+    return cluster.place(i + 1);
   }
 
   public JavaProcess process(int i) {
@@ -262,20 +269,16 @@ public final class Trio implements AutoCloseable {
 
   /** A value of a node's status, as soon as the node answers and knows it. */
   JsonNode awaitValue(int i, String pointer) {
-    JsonNode[] value = new JsonNode[1];
-    Await.until(
+    return Await.value(
         "n" + (i + 1) + " tells " + pointer,
         LIMIT,
-        () -> {
-          value[0] = status(i).at(pointer);
-          return value[0].isValueNode() && !value[0].isNull();
-        });
-    return value[0];
+        () -> status(i).at(pointer),
+        value -> value.isValueNode() && !value.isNull());
   }
 
   /** Waits until a node tells how it stands. */
   void awaitAnswer(int i) {
-    Await.until("n" + (i + 1) + " answers", LIMIT, () -> !status(i).isMissingNode());
+    Await.eventually("n" + (i + 1) + " answers", LIMIT, () -> !status(i).isMissingNode());
   }
 
   /** The node that leads, of the latest term if two believe that they do. */
@@ -293,22 +296,13 @@ public final class Trio implements AutoCloseable {
   }
 
   int awaitLeader() {
-    int[] found = new int[1];
-    Await.until(
-        "a leader",
-        LIMIT,
-        () -> {
-          OptionalInt leader = leader();
-          leader.ifPresent(i -> found[0] = i);
-          return leader.isPresent();
-        });
-    return found[0];
+    return Await.value("a leader", LIMIT, this::leader, OptionalInt::isPresent).getAsInt();
   }
 
   /** Waits until all nodes follow one leader and have what it had committed when last asked. */
   public void awaitWhole() {
     try {
-      Await.until("three nodes with one leader", LIMIT, this::isWhole);
+      Await.eventually("three nodes with one leader", LIMIT, this::isWhole);
     } catch (AssertionError late) {
       throw new AssertionError(late.getMessage() + this, late);
     }
@@ -355,5 +349,6 @@ public final class Trio implements AutoCloseable {
     if (links != null) {
       links.close();
     }
+    cluster.close();
   }
 }

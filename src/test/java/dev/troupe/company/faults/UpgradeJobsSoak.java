@@ -3,6 +3,8 @@ package dev.troupe.company.faults;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.company.Cli;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
     named = "upgrade.from",
     matches = ".+",
     disabledReason = "scripts/soak upgrade-jobs runs this")
+@Tag("promises")
+@Tag("processes")
 class UpgradeJobsSoak {
 
   /** The versions differ on the CR and on the accent. Chunks end at several places of this line. */
@@ -77,7 +81,7 @@ class UpgradeJobsSoak {
     stop(first);
     trio.startFrom(next, second);
     awaitMastersOn(last);
-    Await.until("the map-only job ends", Trio.LIMIT, () -> status(mapOnly).contains("failed"));
+    Await.eventually("the map-only job ends", Trio.LIMIT, () -> status(mapOnly).contains("failed"));
     assertThat(status(mapOnly)).contains(NEWER);
 
     stop(last);
@@ -98,13 +102,13 @@ class UpgradeJobsSoak {
 
   private void awaitMastersOn(int node) {
     String name = "n" + (node + 1);
-    Await.until("the masters are on " + name, Trio.LIMIT, () -> masters(node).equals(name));
+    Await.eventually("the masters are on " + name, Trio.LIMIT, () -> masters(node).equals(name));
   }
 
   /** The node of the masters, once all three serve and agree on it. */
   private int awaitMasters() {
     troupe.awaitServices();
-    Await.until(
+    Await.eventually(
         "all name one node for the masters",
         Trio.LIMIT,
         () -> {
@@ -115,12 +119,12 @@ class UpgradeJobsSoak {
   }
 
   /** Each line must have given each of these words, and no other. */
-  private Commands.Outcome countOnAllNodes(String output, String... words) throws IOException {
+  private Cli.Outcome countOnAllNodes(String output, String... words) throws IOException {
     List<Double> before = new ArrayList<>();
     for (int node : Trio.ALL) {
       before.add(attempts(node));
     }
-    Commands.Outcome job = troupe.run("mr", "wordcount", "-Djob.reducers=1", "/text", output).ok();
+    Cli.Outcome job = troupe.run("mr", "wordcount", "-Djob.reducers=1", "/text", output).ok();
     for (int node : Trio.ALL) {
       double least = before.get(node) + 2; // one may be the reduce task
       assertThat(attempts(node)).as("attempts of n%s", node + 1).isGreaterThanOrEqualTo(least);
@@ -162,7 +166,7 @@ class UpgradeJobsSoak {
   }
 
   private String status(String job) {
-    Commands.Outcome said = troupe.run("mr", "status", job);
+    Cli.Outcome said = troupe.run("mr", "status", job);
     return said.out() + said.err();
   }
 }

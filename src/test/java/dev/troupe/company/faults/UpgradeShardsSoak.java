@@ -2,6 +2,7 @@ package dev.troupe.company.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.judge.BankJudge;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
     named = "upgrade.from",
     matches = ".+",
     disabledReason = "scripts/soak upgrade-shards runs this")
+@Tag("promises")
+@Tag("client")
+@Tag("processes")
 class UpgradeShardsSoak {
   private static final int TRANSACTIONS_PER_STEP = 150;
 
@@ -93,13 +97,13 @@ class UpgradeShardsSoak {
 
   private void awaitReady() {
     trio.awaitWhole();
-    Await.until("status is 0", Trio.LIMIT, () -> troupe.run("status").status() == 0);
+    Await.eventually("status is 0", Trio.LIMIT, () -> troupe.run("status").status() == 0);
   }
 
   private void awaitMoreTransactions() {
     int lists = appenders.answered() + TRANSACTIONS_PER_STEP;
     int transfers = tellers.made() + TRANSACTIONS_PER_STEP / 10;
-    Await.until(
+    Await.eventually(
         "more transactions",
         Trio.LIMIT,
         () -> appenders.answered() >= lists && tellers.made() >= transfers);

@@ -2,6 +2,7 @@ package dev.troupe.company.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
     named = "upgrade.from",
     matches = ".+",
     disabledReason = "scripts/rolling-upgrade builds both versions, and runs this")
+@Tag("promises")
+@Tag("client")
+@Tag("processes")
 class UpgradeSoak {
 
   /** One change of leader with a split vote: twice {@code election-timeout-max}. */
@@ -133,7 +137,7 @@ class UpgradeSoak {
   private void awaitInStep() {
     trio.awaitWhole();
     for (int node : Trio.ALL) {
-      Await.until(
+      Await.eventually(
           name(node) + " is Up",
           Trio.LIMIT,
           () -> trio.status(node).at("/cluster/self").asText().equals("Up"));
@@ -142,7 +146,7 @@ class UpgradeSoak {
 
   private void judge(String report) throws Exception {
     commands.awaitServices();
-    Await.until("status is 0", Trio.LIMIT, () -> commands.run("status").status() == 0);
+    Await.eventually("status is 0", Trio.LIMIT, () -> commands.run("status").status() == 0);
     endStep("all services are ready");
     load.run(Duration.ZERO, null);
     StringBuilder text = new StringBuilder("longest pause of writes, by step:\n");

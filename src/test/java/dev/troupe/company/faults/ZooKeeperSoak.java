@@ -6,6 +6,7 @@ import static org.apache.zookeeper.CreateMode.PERSISTENT_SEQUENTIAL;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import dev.troupe.zookeeper.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,6 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** ZooKeeper's service on real processes that are killed, frozen and out of room. */
 @Tag("soak")
 @Timeout(900)
+@Tag("zookeeper")
+@Tag("processes")
+@Tag("root")
 class ZooKeeperSoak {
   private static final String SETTINGS =
       """
@@ -66,13 +70,14 @@ class ZooKeeperSoak {
   }
 
   private static int port(Trio trio, int node) {
-    Await.until("its port", Trio.LIMIT, () -> trio.status(node).at("/ports/zookeeper").asInt() > 0);
+    Await.eventually(
+        "its port", Trio.LIMIT, () -> trio.status(node).at("/ports/zookeeper").asInt() > 0);
     return trio.status(node).at("/ports/zookeeper").asInt();
   }
 
   private static int leader(Trio trio) {
     int[] found = {-1};
-    Await.until(
+    Await.eventually(
         "ZooKeeper's group has a leader whom all follow",
         Trio.LIMIT,
         () -> {
@@ -119,7 +124,8 @@ class ZooKeeperSoak {
 
   private void awaitMoreWrites(CompletableFuture<Void> load) {
     int wanted = acknowledged.size() + 500;
-    Await.until("writes go on", Trio.LIMIT, () -> load.isDone() || acknowledged.size() >= wanted);
+    Await.eventually(
+        "writes go on", Trio.LIMIT, () -> load.isDone() || acknowledged.size() >= wanted);
     assertThat(load).isNotDone();
   }
 
@@ -179,7 +185,7 @@ class ZooKeeperSoak {
     for (int node : Trio.ALL) {
       disks.fill(node, "filler", 12 << 20);
     }
-    Await.until("the client is told", Trio.LIMIT, () -> !writer.getState().isConnected());
+    Await.eventually("the client is told", Trio.LIMIT, () -> !writer.getState().isConnected());
     for (int node : Trio.ALL) {
       trio.checkAlive(node);
       disks.delete(node, "filler");
@@ -223,7 +229,7 @@ class ZooKeeperSoak {
       assertThat(List.of(first, client.next().xid())).containsExactlyInAnyOrder(-1, -2);
     }
     closeAll(clients);
-    Await.until(
+    Await.eventually(
         "abandoned sessions end", Trio.LIMIT, () -> watcher.getChildren("/", false).size() == 2);
     SoakReport.write(
         "zookeeper-storm",

@@ -2,9 +2,11 @@ package dev.troupe.company.lease;
 
 import static dev.troupe.company.lease.LeaseNode.SHARD_LEASES;
 import static dev.troupe.company.lease.LeaseNode.SINGLETON_LEASE;
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.company.lease.Resource.Act;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,9 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
  * JVMs whose network is cut and of which one is frozen. "The holder" is the singleton's process.
  */
 @Tag("soak")
+@Tag("journal")
+@Tag("processes")
 class LeaseSoak {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
-  private static final Duration POLL = Duration.ofMillis(50);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(90));
 
   private final Resource resource = new Resource();
   private final Views views = new Views();
@@ -214,23 +217,21 @@ class LeaseSoak {
     return resource.since(mark).stream().filter(act -> !act.accepted()).toList();
   }
 
-  private void await(String what, BooleanSupplier condition) throws InterruptedException {
-    long began = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      views.judge();
-      if (System.nanoTime() - began > LIMIT.toNanos()) {
-        resource.judge();
-        throw new AssertionError(
-            "not within %s: %s%nalive: %s%nviews: %s%nlast writes: %s%nlogs: %s"
-                .formatted(
-                    LIMIT,
-                    what,
-                    nodes.alive(),
-                    views,
-                    resource.lastWrites(0).values(),
-                    Nodes.LOGS));
-      }
-      Thread.sleep(POLL.toMillis());
+  private void await(String what, BooleanSupplier condition) {
+    try {
+      Await.until(
+          what,
+          LIMIT,
+          () -> {
+            views.judge();
+            return condition.getAsBoolean();
+          });
+    } catch (AssertionError failed) {
+      resource.judge();
+      throw new AssertionError(
+          "%s%nalive: %s%nviews: %s%nlast writes: %s%nlogs: %s"
+              .formatted(what, nodes.alive(), views, resource.lastWrites(0).values(), Nodes.LOGS),
+          failed);
     }
   }
 

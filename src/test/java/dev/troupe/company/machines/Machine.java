@@ -1,10 +1,12 @@
 package dev.troupe.company.machines;
 
+import static dev.troupe.testing.TimeFactor.dilated;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,9 +28,8 @@ final class Machine {
   static final int CLUSTER_PORT = 7412;
 
   /** For a command, and for the start or end of a node. */
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(2));
 
-  private static final Duration POLL = Duration.ofMillis(50);
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(3);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final JsonNode NO_ANSWER = MissingNode.getInstance();
@@ -149,9 +150,11 @@ final class Machine {
 
   /** Waits until the node, which was started, tells how it stands. */
   void awaitAnswer() {
-    boolean answers =
-        Waits.until(LIMIT, POLL, () -> !node.isAlive() || !status().join().equals(NO_ANSWER));
-    if (!answers || !node.isAlive()) {
+    Await.until(
+        name + " answers: " + root.resolve("node.txt"),
+        LIMIT,
+        () -> !node.isAlive() || !status().join().equals(NO_ANSWER));
+    if (!node.isAlive()) {
       throw new IllegalStateException(name + " does not start: " + root.resolve("node.txt"));
     }
   }

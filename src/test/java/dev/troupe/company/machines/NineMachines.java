@@ -1,7 +1,9 @@
 package dev.troupe.company.machines;
 
+import static dev.troupe.testing.TimeFactor.dilated;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +15,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,8 +29,7 @@ import picocli.CommandLine.Option;
     })
 final class NineMachines implements Callable<Integer> {
   private static final String ROLES = "[gfs, mapreduce, frangipani]";
-  private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(3));
   private static final int LINES = 150_000;
 
   @Option(
@@ -134,19 +134,20 @@ final class NineMachines implements Callable<Integer> {
     Machine worker = workers.get(1);
     terminal.troupe("mr", "wordcount", "--background", "/text", "/words");
     // By HTTP, as the job could end while a command starts.
-    BooleanSupplier runs =
-        () -> masters.status().join().at("/services/mapreduce/coordinates/running").asInt() == 1;
-    check(Waits.until(LIMIT, POLL.dividedBy(10), runs), "the job has ended before the kills");
+    Await.until(
+        "the job is seen running",
+        LIMIT,
+        () -> masters.status().join().at("/services/mapreduce/coordinates/running").asInt() == 1);
     masters.kill();
     worker.kill();
     done(masters + ", which has the masters, and " + worker + " are killed during the job");
-    String jobs = "";
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (!jobs.contains(" done ")) {
-      check(System.nanoTime() < deadline && !jobs.contains(" failed "), "the job: " + jobs);
-      Waits.pause(POLL.multipliedBy(5));
-      jobs = terminal.troupe("mr", "list");
-    }
+    String jobs =
+        Await.value(
+            "the job ends",
+            LIMIT,
+            () -> terminal.troupe("mr", "list"),
+            list -> list.contains(" done ") || list.contains(" failed "));
+    check(jobs.contains(" done "), "the job: " + jobs);
     checkCounts();
     done(10 * LINES + " words are counted rightly");
     masters.start();
@@ -196,9 +197,8 @@ final class NineMachines implements Callable<Integer> {
     List<Machine> all = new ArrayList<>(voters);
     workers.stream().filter(Machine::wasStarted).forEach(all::add);
     for (Machine machine : all) {
-      if (!Waits.until(LIMIT, POLL, () -> isWell(machine.status().join()))) {
-        throw new IllegalStateException(machine + " is not ready: " + machine.status().join());
-      }
+      Await.value(
+          machine + " is ready", LIMIT, () -> machine.status().join(), NineMachines::isWell);
     }
   }
 

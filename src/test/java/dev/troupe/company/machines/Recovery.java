@@ -1,5 +1,7 @@
 package dev.troupe.company.machines;
 
+import static dev.troupe.testing.TimeFactor.dilated;
+
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +17,7 @@ import java.util.stream.Collectors;
  */
 record Recovery(long inStep, long oneCluster, String cluster) {
 
-  static final Duration LIMIT = Duration.ofSeconds(180);
+  static final Duration LIMIT = dilated(Duration.ofSeconds(180));
 
   private static final Duration POLL = Duration.ofMillis(50);
 

@@ -1,6 +1,6 @@
 package dev.troupe.company.machines;
 
-import dev.troupe.app.ops.Waits;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** Four machines on a switch, and all that is done to them. Each method prints a row or more. */
 final class Stage {
@@ -130,17 +131,10 @@ final class Stage {
         });
   }
 
-  /** Empty if there is none for long. */
   private String awaitLeader() {
-    String[] leader = new String[1];
-    Waits.until(
-        Recovery.LIMIT,
-        Duration.ofMillis(50),
-        () -> {
-          leader[0] = new View(members).leader().orElse("");
-          return !leader[0].isEmpty();
-        });
-    return leader[0];
+    return Await.value(
+            "a leader", Recovery.LIMIT, () -> new View(members).leader(), Optional::isPresent)
+        .orElseThrow();
   }
 
   /** A rolling restart: each is stopped and started again while the others serve. */

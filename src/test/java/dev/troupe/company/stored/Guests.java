@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.company.Cli;
-import dev.troupe.company.faults.Await;
+import dev.troupe.testing.Await;
 import dev.troupe.vmft.wasm.WasmLoader;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class Guests implements Subject {
 
   @Override
   public void check(Node node, String round) throws IOException {
-    Await.until(
+    Await.eventually(
         "the guest " + round + " is stopped or has failed",
         Cli.LIMIT,
         () -> List.of("stopped", "failed").contains(guest(node, round).path("state").asText()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.company.Cli;
 import dev.troupe.company.example.Revenue;
-import dev.troupe.company.faults.Await;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ final class Jobs implements Subject {
     node.troupe("gfs", "put", "-r", Tree.write(node.scratch("inputs"), INPUTS), "/inputs");
     Path hold = Files.createFile(node.top().resolve("hold"));
     submit(node, "held", own(node, HeldCount.class, "-Dhold=" + hold, TEXT));
-    Await.until("the reduce task waits", Cli.LIMIT, () -> Files.size(hold) > 0);
+    Await.eventually("the reduce task waits", Cli.LIMIT, () -> Files.size(hold) > 0);
     submit(node, "sorted", Stream.of("sort", TEXT));
     if (node.format() >= FORMAT_WITH_STREAMING_AND_GROUPS) {
       submit(node, "grouped", own(node, FirstWords.class, TEXT));
@@ -79,13 +79,14 @@ final class Jobs implements Subject {
   /** A chain ends with its command, but the job of its current step goes on. */
   private static void leaveFirstStepOfConversion(Node node) {
     Process chain = node.start("mr", "convert", "/inputs/orders.csv", "/converted").process();
-    Await.until("its job waits", Cli.LIMIT, () -> unfinished(node).size() == jobsInFlight(node));
+    Await.eventually(
+        "its job waits", Cli.LIMIT, () -> unfinished(node).size() == jobsInFlight(node));
     chain.destroyForcibly().onExit().join();
   }
 
   @Override
   public void checkAfterKill(Node node) throws IOException {
-    Await.until("all jobs end", Cli.LIMIT, () -> unfinished(node).isEmpty());
+    Await.eventually("all jobs end", Cli.LIMIT, () -> unfinished(node).isEmpty());
     assertThat(jobs(node))
         .hasSize(List.of(EARLY, LATE).size() + jobsInFlight(node))
         .allSatisfy(job -> assertThat(job.path("phase").asText()).as("%s", job).isEqualTo("done"));

@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Opens each release's data folder and backup in {@code src/test/stored} with today's node. */
 @Tag("slow")
+@Tag("promises")
+@Tag("processes")
 class StoredDataTest {
   private static final int LAST_RELEASED_FORMAT = 4;
   private static final String TODAY = "today";

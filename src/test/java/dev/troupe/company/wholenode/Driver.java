@@ -2,8 +2,8 @@ package dev.troupe.company.wholenode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.company.faults.Await;
 import dev.troupe.company.faults.Trio;
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -61,7 +61,7 @@ final class Driver {
   /** Waits for a write that has begun after {@link #requestWrite}. */
   void awaitWrite() throws Exception {
     try {
-      Await.until(
+      Await.eventually(
           "a write to " + workload.name(),
           TO_WRITE,
           () -> running.isDone() || acknowledged.stream().anyMatch(number -> number >= wanted));

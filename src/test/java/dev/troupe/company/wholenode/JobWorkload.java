@@ -3,9 +3,9 @@ package dev.troupe.company.wholenode;
 import static dev.troupe.company.wholenode.GfsWorkload.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.company.faults.Await;
 import dev.troupe.company.faults.Trio;
 import dev.troupe.gfs.FileStatus;
+import dev.troupe.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +96,7 @@ record JobWorkload(Nodes nodes, GfsWorkload files) implements Filler {
   public void free(int pieces) {
     for (int node : Trio.ALL) {
       Path jobs = nodes.trio.data(node).resolve("mapreduce/jobs");
-      Await.until(
+      Await.eventually(
           "the failed job frees its files",
           Trio.LIMIT,
           () -> {

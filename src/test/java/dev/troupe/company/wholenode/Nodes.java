@@ -3,11 +3,12 @@ package dev.troupe.company.wholenode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.ops.NodePort;
-import dev.troupe.company.faults.Await;
+import dev.troupe.company.Cli;
 import dev.troupe.company.faults.Commands;
 import dev.troupe.company.faults.SmallDisks;
 import dev.troupe.company.faults.Trio;
 import dev.troupe.mapreduce.task.child.Folders;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ final class Nodes implements AutoCloseable {
   void awaitReady() {
     trio.awaitWhole();
     for (int node : Trio.ALL) {
-      Await.until("all services of n" + (node + 1), Trio.LIMIT, () -> requireReady(node));
+      Await.eventually("all services of n" + (node + 1), Trio.LIMIT, () -> requireReady(node));
     }
   }
 
@@ -112,7 +113,7 @@ final class Nodes implements AutoCloseable {
 
   /** Runs a command, and returns what it prints. */
   String troupe(Object... words) throws IOException {
-    Commands.Outcome outcome = new Commands(trio).run(words);
+    Cli.Outcome outcome = new Commands(trio).run(words);
     if (outcome.status() != 0) {
       throw new IOException("status " + outcome.status() + ": " + outcome.out() + outcome.err());
     }
@@ -162,7 +163,7 @@ final class Nodes implements AutoCloseable {
             .flatMap(ProcessHandle::descendants)
             .toList();
     trio.close();
-    Await.until(
+    Await.eventually(
         "child JVMs end", Trio.LIMIT, () -> children.stream().noneMatch(ProcessHandle::isAlive));
   }
 

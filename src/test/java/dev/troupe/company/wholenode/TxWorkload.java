@@ -3,9 +3,9 @@ package dev.troupe.company.wholenode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ops.NodePort;
-import dev.troupe.company.faults.Await;
 import dev.troupe.company.faults.Trio;
 import dev.troupe.net.LaneSettings;
+import dev.troupe.testing.Await;
 import dev.troupe.tx.TxApplication;
 import dev.troupe.tx.XaDatabase;
 import java.sql.Connection;
@@ -70,7 +70,7 @@ final class TxWorkload implements Workload {
   /** A database may hear the decision later than the client. */
   @Override
   public void check(List<Integer> acknowledged) throws SQLException {
-    Await.until(
+    Await.eventually(
         "both databases have the same rows, and all committed ones",
         Trio.LIMIT,
         () -> {

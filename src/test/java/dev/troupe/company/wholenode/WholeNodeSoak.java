@@ -26,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("soak")
 @Timeout(1800)
+@Tag("node")
+@Tag("processes")
+@Tag("root")
 class WholeNodeSoak {
   private static final List<String> PHASES =
       List.of(System.getProperty("soak.phases", "fill,overload,kill,restore").split(","));

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Accounts in real Cluster Sharding, with a serializer of the application's own. */
 @Tag("slow")
 @Timeout(240)
+@Tag("cluster")
 public class ShardedEntitiesTest {
   private static final int MOST_ACTIVE = 100;
 

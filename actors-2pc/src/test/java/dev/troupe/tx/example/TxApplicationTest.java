@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** TxServiceTest of cluster-app has applications with real nodes, and failures. */
 @Timeout(240)
+@Tag("cluster")
 class TxApplicationTest {
   /** A soak, because the manual's code has the default time limit. */
   @Test

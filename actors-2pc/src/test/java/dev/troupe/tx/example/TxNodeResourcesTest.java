@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Participants on single members, whose lanes have another port at each start. */
 @Timeout(240)
+@Tag("cluster")
 class TxNodeResourcesTest {
   @RegisterExtension
   static final TroupeCluster CLUSTER =

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The one call, on real members of a cluster. */
 @Tag("slow")
 @Timeout(240)
+@Tag("cluster")
 class TxNodeTest {
   @RegisterExtension
   final TroupeCluster cluster =

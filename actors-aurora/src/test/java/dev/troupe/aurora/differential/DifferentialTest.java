@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.differential.Work.Step;
 import dev.troupe.aurora.hrana.HranaPort;
-import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.postgres.PostgresPort;
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.Postgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +43,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Isolated("changes the default time zone")
 @Timeout(300)
+@Tag("client")
+@Tag("cluster")
+@Tag("processes")
 class DifferentialTest {
   private static final long SEED = Long.getLong("differential.seed", 1);
   private static final String HRANA = "@libsql/client";
@@ -81,7 +84,7 @@ class DifferentialTest {
             .config("troupe.aurora.volume.writer-timeout = 30 s")
             .with(AuroraNode::get)
             .start();
-    Ports.await(() -> cluster.on("n1", AuroraNode::get).isReady());
+    Await.until(() -> cluster.on("n1", AuroraNode::get).isReady());
     sqlUrl =
         "postgresql://127.0.0.1:%s/db?user=u&password=p"
             .formatted(PostgresPort.bind(cluster.system("n1"), 0).port());

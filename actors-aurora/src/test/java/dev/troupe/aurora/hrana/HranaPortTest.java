@@ -1,6 +1,5 @@
 package dev.troupe.aurora.hrana;
 
-import static dev.troupe.aurora.port.Ports.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +11,7 @@ import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
 import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.users.Users;
+import dev.troupe.testing.Await;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -159,11 +159,11 @@ class HranaPortTest {
   void aBatonServesOnceAndStreamsAreCounted() throws IOException {
     try (HranaPort port = open("max-connections = 1")) {
       String first = pipeline(port, null, execute("BEGIN")).at("/baton");
-      await(() -> port.connections() == 0);
+      Await.until(() -> port.connections() == 0);
       assertThat(pipeline(port, null).at("/code")).isEqualTo("TOO_MANY_STREAMS");
-      await(() -> port.connections() == 0);
+      Await.until(() -> port.connections() == 0);
       assertThat(pipeline(port, first, "{'type':'get_autocommit'}").body()).contains(":false");
-      await(() -> port.connections() == 0);
+      Await.until(() -> port.connections() == 0);
       assertThat(pipeline(port, first, execute("COMMIT")).at("/code")).isEqualTo("STREAM_EXPIRED");
       assertThat(aurora.calls).containsExactly("BEGIN");
     }
@@ -194,9 +194,9 @@ class HranaPortTest {
     try (HranaPort port = open("")) {
       byte[] body = bytes("{'requests':[" + execute("wait") + "," + execute("COMMIT") + "]}");
       Socket leaving = send(port, head("/v2/pipeline", LOCAL, body.length), body);
-      await(() -> aurora.calls.contains("wait"));
+      Await.until(() -> aurora.calls.contains("wait"));
       leaving.close();
-      await(() -> aurora.open.get() == 0);
+      Await.until(() -> aurora.open.get() == 0);
     }
     assertThat(aurora.calls).containsExactly("wait");
 
@@ -288,7 +288,7 @@ class HranaPortTest {
       Answer big = pipeline(port, null, execute("SELECT big"), execute("SELECT big"), CLOSE);
       assertThat(big.json().at("/results/0/response/result/rows")).hasSize(16);
       assertThat(big.at("/results/1/error/code")).isEqualTo("RESPONSE_TOO_LARGE");
-      await(() -> port.bufferedBytes() == 0);
+      Await.until(() -> port.bufferedBytes() == 0);
     }
   }
 
@@ -327,7 +327,7 @@ class HranaPortTest {
               .doesNotContain("200 OK");
         }
       }
-      await(() -> port.connections() == 0);
+      Await.until(() -> port.connections() == 0);
       assertThat(aurora.calls).isEmpty();
     }
   }
@@ -371,7 +371,7 @@ class HranaPortTest {
 
       assertThat(pipeline(port, bystander, execute("COMMIT")).at("/results/0/type"))
           .isEqualTo("ok");
-      await(() -> port.connections() == 0);
+      Await.until(() -> port.connections() == 0);
       assertThat(surprises.all()).isEmpty();
     }
     assertThat(refused).isBetween(seeds / 10, seeds * 3 / 4 - seeds / 50);

@@ -1,7 +1,5 @@
 package dev.troupe.aurora.port;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -13,8 +11,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
 
 /** What the tests of both ports need. */
@@ -40,14 +36,6 @@ public final class Ports {
     Path file = Files.writeString(folder.resolve("password"), "\uFEFF" + PASSWORD + "\r\n");
     return "certificate = \"%s/localhost.pem\", key = \"%s/ec.key\", password-file = \"%s\""
         .formatted(PEM, PEM, file);
-  }
-
-  /** Within the test's own time limit. */
-  public static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      assertThat(Thread.currentThread().isInterrupted()).as("the time is up").isFalse();
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 
   /** The same bytes with a few of them changed, dropped, repeated or cut off. */

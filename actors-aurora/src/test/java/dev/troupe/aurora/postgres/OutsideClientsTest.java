@@ -9,6 +9,7 @@ import dev.troupe.aurora.hrana.HranaPort;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.Await;
 import java.io.File;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -29,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** psql and pgbench, with TLS and a password, at a node that forwards to the writer. */
 @Tag("slow")
 @Timeout(300)
+@Tag("client")
+@Tag("cluster")
+@Tag("processes")
 class OutsideClientsTest {
   @TempDir static Path folder;
 
@@ -53,7 +57,7 @@ class OutsideClientsTest {
 
   /** Once all nodes are ready. */
   static String writer(TroupeCluster cluster) {
-    Ports.await(
+    Await.until(
         () ->
             Stream.of("n1", "n2", "n3").allMatch(it -> cluster.on(it, AuroraNode::get).isReady()));
     return cluster.on("n1", AuroraNode::get).volume().role().writer().orElseThrow();

@@ -1,6 +1,5 @@
 package dev.troupe.aurora.postgres;
 
-import static dev.troupe.aurora.port.Ports.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.troupe.aurora.port.EchoAurora;
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.net.users.Users;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -116,7 +116,7 @@ class PostgresPortTest {
       CompletableFuture<Void> waiting =
           CompletableFuture.runAsync(
               () -> assertState("57014", () -> statement.execute("SELECT wait")));
-      await(() -> aurora.calls.contains("SELECT wait"));
+      Await.until(() -> aurora.calls.contains("SELECT wait"));
       client.unwrap(PGConnection.class).cancelQuery();
       waiting.get();
     }
@@ -126,9 +126,9 @@ class PostgresPortTest {
   void aClientThatLeavesEndsItsStatementAndOneThatNeverLogsInIsClosed() throws Exception {
     try (PostgresPort port = open("")) {
       Socket leaving = send(port, Frames.login().query("SELECT wait"));
-      await(() -> aurora.calls.contains("SELECT wait"));
+      Await.until(() -> aurora.calls.contains("SELECT wait"));
       leaving.close();
-      await(() -> aurora.open.get() == 0 && port.connections() == 0);
+      Await.until(() -> aurora.open.get() == 0 && port.connections() == 0);
     }
     try (PostgresPort port = open("client-timeout = 50 ms");
         Socket silent = send(port, new Frames())) {
@@ -140,14 +140,14 @@ class PostgresPortTest {
   void aClientThatDoesNotReadTakesLittleMemoryAndLosesNothing() throws Exception {
     try (PostgresPort port = open(SMALL);
         Socket slow = send(port, Frames.login().query("SELECT big;".repeat(100)).add('X'))) {
-      await(() -> port.bufferedBytes() > 16 << 10);
+      Await.until(() -> port.bufferedBytes() > 16 << 10);
       connect(port, "db").close();
       assertThat(aurora.calls).hasSizeLessThan(50);
 
       String answers = Frames.inShort(slow.getInputStream().readAllBytes());
       assertThat(answers)
           .isEqualTo("Z:I" + (" T" + " D".repeat(16) + " C:SELECT 16").repeat(100) + " Z:I");
-      await(() -> port.bufferedBytes() == 0);
+      Await.until(() -> port.bufferedBytes() == 0);
     }
   }
 

@@ -28,6 +28,7 @@ import org.sqlite.JDBC;
  * -Dslt.every=N} takes the first and each Nth generated file of each folder, and all others.
  */
 @Tag("soak")
+@Tag("cluster")
 class SqlLogicTest {
   /** It grows by a line for each file, because Maven shows a test's output only at its end. */
   private static final String REPORT = "target/sqllogictest.txt";

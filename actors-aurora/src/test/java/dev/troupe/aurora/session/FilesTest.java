@@ -1,9 +1,9 @@
 package dev.troupe.aurora.session;
 
-import static dev.troupe.aurora.session.Sql.await;
 import static dev.troupe.aurora.session.Sql.fails;
 import static dev.troupe.aurora.session.Sql.numbers;
 import static dev.troupe.aurora.session.Sql.run;
+import static dev.troupe.testing.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,15 +1,15 @@
 package dev.troupe.aurora.session;
 
 import static dev.troupe.aurora.session.Sql.ENDLESS;
-import static dev.troupe.aurora.session.Sql.await;
 import static dev.troupe.aurora.session.Sql.fails;
 import static dev.troupe.aurora.session.Sql.run;
-import static dev.troupe.aurora.session.Sql.until;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.SqlSession.Transaction;
+import dev.troupe.testing.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -73,7 +73,7 @@ class ForwardingTest {
     aurora.volume.hold();
     var forwarded = session.executeScript("BEGIN; INSERT INTO t VALUES ('lost'); COMMIT");
     var local = atWriter.execute("INSERT INTO t VALUES ('lost too')");
-    until(() -> aurora.volume.undurableCommits() == 2);
+    Await.until(() -> aurora.volume.undurableCommits() == 2);
     aurora.volume.takeOver("n3");
     fails(forwarded, Reason.UNKNOWN_OUTCOME, "unknown whether");
     fails(local, Reason.UNKNOWN_OUTCOME, "unknown whether");
@@ -91,7 +91,7 @@ class ForwardingTest {
     SqlSession atWriter = aurora.client().session();
     run(atWriter, "BEGIN IMMEDIATE");
     var waiting = session.execute("INSERT INTO t VALUES (1)");
-    until(() -> aurora.node("n1").counters().waitingToWrite() == 1);
+    Await.until(() -> aurora.node("n1").counters().waitingToWrite() == 1);
     aurora.volume.takeOver("n3");
     CountDownLatch polls = new CountDownLatch(2);
     aurora.copies =
@@ -101,7 +101,7 @@ class ForwardingTest {
           }
           return 1;
         };
-    until(() -> polls.getCount() == 0 || waiting.toCompletableFuture().isDone());
+    Await.until(() -> polls.getCount() == 0 || waiting.toCompletableFuture().isDone());
     atWriter.close();
     assertThat(await(waiting).changes()).isEqualTo(1);
   }

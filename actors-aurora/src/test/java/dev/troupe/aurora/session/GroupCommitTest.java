@@ -2,6 +2,7 @@ package dev.troupe.aurora.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,6 @@ class GroupCommitTest {
     List<CompletionStage<?>> holds = new ArrayList<>();
     new GroupCommit(holds::add, Duration.ofMillis(1)).commit(9, () -> "only");
 
-    assertThat(Sql.await(holds.get(0))).isNull();
+    assertThat(Await.await(holds.get(0))).isNull();
   }
 }

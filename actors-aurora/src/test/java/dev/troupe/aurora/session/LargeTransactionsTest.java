@@ -1,11 +1,10 @@
 package dev.troupe.aurora.session;
 
-import static dev.troupe.aurora.session.Sql.await;
 import static dev.troupe.aurora.session.Sql.fails;
 import static dev.troupe.aurora.session.Sql.numbers;
 import static dev.troupe.aurora.session.Sql.run;
-import static dev.troupe.aurora.session.Sql.until;
 import static dev.troupe.aurora.volume.Volume.PAGE_BYTES;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.Aurora;
@@ -15,6 +14,7 @@ import dev.troupe.aurora.scratch.ScratchDisk;
 import dev.troupe.aurora.volume.VolumeException;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -80,7 +80,7 @@ class LargeTransactionsTest {
     assertThat(run(sql, "SELECT min(length(more)) FROM t")).isEqualTo("[[12000]]");
     run(sql, "ROLLBACK TO s; COMMIT; BEGIN; UPDATE t SET n = 9, more = zeroblob(12000); ROLLBACK");
     assertWholeWith(500);
-    until(() -> scratchBytes(aurora) == 0);
+    Await.until(() -> scratchBytes(aurora) == 0);
   }
 
   @Test
@@ -147,7 +147,7 @@ class LargeTransactionsTest {
         "SELECT sum(octet_length(b) / 100000) FROM (SELECT i || zeroblob(100000) AS b FROM c GROUP BY 1)";
     assertThat(run(sql, numbers(400) + sorted)).isEqualTo("[[400]]");
     fails(sql.execute(numbers(2000) + sorted), Reason.TOO_LARGE, "max-bytes.aurora-scratch");
-    until(() -> scratchBytes(aurora) == 0);
+    Await.until(() -> scratchBytes(aurora) == 0);
   }
 
   static long scratchBytes(MemoryAurora of) {

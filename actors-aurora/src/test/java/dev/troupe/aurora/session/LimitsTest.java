@@ -4,12 +4,12 @@ import static dev.troupe.aurora.session.Sql.ENDLESS;
 import static dev.troupe.aurora.session.Sql.fails;
 import static dev.troupe.aurora.session.Sql.numbers;
 import static dev.troupe.aurora.session.Sql.run;
-import static dev.troupe.aurora.session.Sql.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.SqlSession.Transaction;
+import dev.troupe.testing.Await;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -64,7 +64,7 @@ class LimitsTest {
     hogs.forEach(SqlSession::cancel);
     endless.forEach(it -> fails(it, Reason.CANCELLED, "cancelled"));
     assertThat(run(hogs.get(0), "SELECT 1")).isEqualTo("[[1]]");
-    until(() -> aurora.volume.openSnapshots() == 0);
+    Await.until(() -> aurora.volume.openSnapshots() == 0);
   }
 
   @Test
@@ -73,7 +73,7 @@ class LimitsTest {
     run(a, "CREATE TABLE t(n); BEGIN; INSERT INTO t VALUES (1)");
     run(b, "BEGIN; SELECT * FROM t");
     var waiting = b.execute("INSERT INTO t VALUES (2)");
-    until(() -> aurora.node("n1").counters().waitingToWrite() == 1);
+    Await.until(() -> aurora.node("n1").counters().waitingToWrite() == 1);
     b.cancel();
     fails(waiting, Reason.CANCELLED, "");
     var endless = a.execute("INSERT INTO t " + ENDLESS);
@@ -152,7 +152,7 @@ class LimitsTest {
   void anIdleReaderLosesItsSnapshot() {
     start("idle-transaction = 1 ms");
     run(a, "BEGIN; SELECT 1");
-    until(() -> aurora.volume.openSnapshots() == 0);
+    Await.until(() -> aurora.volume.openSnapshots() == 0);
     fails(a.execute("SELECT 1"), Reason.TRANSACTION_LOST, "sql.idle-transaction");
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.session;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.SqlException;
@@ -8,9 +9,6 @@ import dev.troupe.aurora.SqlSession;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** Calls that wait. */
 final class Sql {
@@ -24,18 +22,6 @@ final class Sql {
     return "WITH RECURSIVE c(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM c WHERE i < "
         + last
         + ") ";
-  }
-
-  static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().copy().orTimeout(120, TimeUnit.SECONDS).join();
-  }
-
-  static void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime() - deadline).as("nanoseconds past the deadline").isNegative();
-      LockSupport.parkNanos(2_000_000);
-    }
   }
 
   /** Runs a script, and returns the rows of its last statement as text. */

@@ -1,9 +1,9 @@
 package dev.troupe.aurora.session;
 
-import static dev.troupe.aurora.session.Sql.await;
 import static dev.troupe.aurora.session.Sql.failure;
 import static dev.troupe.aurora.session.Sql.numbers;
 import static dev.troupe.aurora.session.Sql.run;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.Aurora;
@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes, with the real volume. */
 @Tag("slow")
+@Tag("cluster")
 class SqlClusterTest {
   @RegisterExtension
   final TroupeCluster cluster =

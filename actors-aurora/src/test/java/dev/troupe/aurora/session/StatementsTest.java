@@ -1,10 +1,10 @@
 package dev.troupe.aurora.session;
 
-import static dev.troupe.aurora.session.Sql.await;
 import static dev.troupe.aurora.session.Sql.fails;
 import static dev.troupe.aurora.session.Sql.failure;
 import static dev.troupe.aurora.session.Sql.numbers;
 import static dev.troupe.aurora.session.Sql.run;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.SqlColumn;
@@ -13,6 +13,7 @@ import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.SqlSession.Transaction;
+import dev.troupe.testing.Await;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -49,7 +50,7 @@ class StatementsTest {
   void nothingStaysPinned() {
     a.close();
     b.close();
-    Sql.until(() -> aurora.volume.openSnapshots() == 0);
+    Await.until(() -> aurora.volume.openSnapshots() == 0);
   }
 
   @Test
@@ -246,9 +247,9 @@ class StatementsTest {
   void theTurnPassesOnBeforeACommitIsDurableButNoReaderSeesIt_10_9() {
     aurora.volume.hold();
     var first = a.execute("INSERT INTO t VALUES (1, 'x')").toCompletableFuture();
-    Sql.until(() -> aurora.volume.undurableCommits() == 1);
+    Await.until(() -> aurora.volume.undurableCommits() == 1);
     var second = b.execute("INSERT INTO t VALUES (2, 'x')").toCompletableFuture();
-    Sql.until(() -> aurora.volume.undurableCommits() == 2);
+    Await.until(() -> aurora.volume.undurableCommits() == 2);
     assertThat(run(aurora.client().session(), "SELECT count(*) FROM t")).isEqualTo("[[0]]");
     assertThat(first).isNotDone();
     assertThat(second).as("an error that rests on the first commit").isNotDone();

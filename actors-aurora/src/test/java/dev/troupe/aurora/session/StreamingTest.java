@@ -1,16 +1,16 @@
 package dev.troupe.aurora.session;
 
-import static dev.troupe.aurora.session.Sql.await;
 import static dev.troupe.aurora.session.Sql.fails;
 import static dev.troupe.aurora.session.Sql.numbers;
 import static dev.troupe.aurora.session.Sql.run;
-import static dev.troupe.aurora.session.Sql.until;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.aurora.SqlCursor;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlSession;
+import dev.troupe.testing.Await;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +42,7 @@ class StreamingTest {
 
   @AfterEach
   void nothingStaysHeld() {
-    until(
+    Await.until(
         () ->
             aurora.volume.openSnapshots() == 0 && LargeTransactionsTest.scratchBytes(aurora) == 0);
   }
@@ -52,7 +52,7 @@ class StreamingTest {
   void aResultBeyondTheDiskBudgetWaitsForItsClient(String node) {
     try (SqlSession session = aurora.node(node).client().session()) {
       SqlCursor cursor = await(session.stream(numbers(5000) + ROWS, List.of()));
-      until(() -> LargeTransactionsTest.scratchBytes(aurora) == 2 << 20);
+      Await.until(() -> LargeTransactionsTest.scratchBytes(aurora) == 2 << 20);
       assertThat(run(session, "SELECT 1")).isEqualTo("[[1]]");
       assertThat(count(cursor)).isEqualTo(5000);
     }

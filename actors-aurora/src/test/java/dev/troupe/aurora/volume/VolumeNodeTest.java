@@ -1,5 +1,6 @@
 package dev.troupe.aurora.volume;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.AuroraNode;
@@ -8,23 +9,23 @@ import dev.troupe.aurora.volume.Volume.Snapshot;
 import dev.troupe.aurora.volume.Volume.State;
 import dev.troupe.aurora.volume.VolumeStatus.SegmentStatus;
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The volume on members of a real cluster, with the real journal and RocksDB. */
 @Tag("slow")
+@Tag("cluster")
 class VolumeNodeTest {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(90));
   private static final int PAGES = 40;
   private static final String SMALL =
       "troupe.aurora.volume { groups = 2, range-bytes = 16 KiB, merge-every = 1s, writer-timeout = 1s }";
@@ -113,22 +114,8 @@ class VolumeNodeTest {
     return bytes;
   }
 
-  private static <T> T await(Supplier<T> ask, Predicate<T> wanted) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    Object last = null;
-    while (System.nanoTime() - deadline < 0) {
-      try {
-        T answer = ask.get();
-        if (wanted.test(answer)) {
-          return answer;
-        }
-        last = answer;
-      } catch (VolumeException | CompletionException e) {
-        last = e;
-      }
-      LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-    }
-    throw new AssertionError("the last answer was " + last);
+  private static <T> T await(Callable<T> ask, Predicate<T> wanted) {
+    return Await.eventually("the answer is as wanted", LIMIT, ask, wanted);
   }
 
   private static <T> T join(CompletionStage<T> stage) {

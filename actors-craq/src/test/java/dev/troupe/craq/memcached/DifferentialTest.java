@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.craq.CraqNode;
+import dev.troupe.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -29,6 +29,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * with another Dalli than Debian's, which has no meta commands.
  */
 @Tag("slow")
+@Tag("client")
+@Tag("cluster")
+@Tag("processes")
 class DifferentialTest {
   private static final String PYTHON = "/usr/bin/python3";
   private static final String RUBY = System.getProperty("differential.ruby", "/usr/bin/ruby");
@@ -94,9 +97,7 @@ class DifferentialTest {
     memcached = server.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     cluster = TroupeCluster.ofVoters(1).with(CraqNode::get).start();
     ourPort = "" + MemcachedPort.bind(cluster.system("n1"), 0).port();
-    while (!Files.exists(ports) && memcached.isAlive() && !Thread.interrupted()) {
-      LockSupport.parkNanos(10_000_000);
-    }
+    Await.until(() -> Files.exists(ports) || !memcached.isAlive());
     theirPort = Files.readString(ports).replaceAll("\\D", "");
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.craq.Item;
 import dev.troupe.net.users.Users;
+import dev.troupe.testing.Await;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -16,8 +17,6 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,20 +56,13 @@ class MemcachedPortTest {
     }
   }
 
-  private static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      assertThat(Thread.currentThread().isInterrupted()).as("the time is up").isFalse();
-      LockSupport.parkNanos(1_000_000);
-    }
-  }
-
   @Test
   void aClientThatDoesNotReadTakesLittleMemoryAndLosesNothing() throws IOException {
     calls.value = new byte[Item.MAX_BYTES];
     try (MemcachedPort port = open("", 0);
         Socket slow = send(port, "get" + " k".repeat(100) + "\r\n")) {
       slow.shutdownOutput();
-      await(() -> port.bufferedBytes() > 0);
+      Await.until(() -> port.bufferedBytes() > 0);
 
       assertThat(version(SocketFactory.getDefault(), port)).isEqualTo(VERSION);
       assertThat(port.bufferedBytes()).isLessThan(5L * Item.MAX_BYTES);
@@ -79,7 +71,7 @@ class MemcachedPortTest {
       int each = "VALUE k 4294967295 1048576\r\n\r\n".length() + Item.MAX_BYTES;
       slow.getInputStream().skipNBytes(100L * each);
       assertThat(slow.getInputStream().readAllBytes()).asString(ISO_8859_1).isEqualTo("END\r\n");
-      await(() -> port.bufferedBytes() == 0 && port.connections() == 0);
+      Await.until(() -> port.bufferedBytes() == 0 && port.connections() == 0);
     }
   }
 
@@ -91,9 +83,9 @@ class MemcachedPortTest {
       for (int i = 0; i < 12; i++) {
         slow.add(send(port, "get" + (" k" + i).repeat(100) + "\r\n"));
         String call = "get k" + i;
-        await(() -> calls.made.contains(call));
+        Await.until(() -> calls.made.contains(call));
       }
-      await(() -> port.connections() <= 8 && port.bufferedBytes() <= 8 << 20);
+      Await.until(() -> port.connections() <= 8 && port.bufferedBytes() <= 8 << 20);
 
       assertThat(version(SocketFactory.getDefault(), port)).isEqualTo(VERSION);
     } finally {

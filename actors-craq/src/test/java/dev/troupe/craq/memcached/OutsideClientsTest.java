@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** libmemcached's suite and three client libraries, as Debian has them, on chains of three. */
 @Tag("slow")
+@Tag("client")
+@Tag("cluster")
+@Tag("processes")
 class OutsideClientsTest {
   private static TroupeCluster cluster;
   private static MemcachedPort port;

@@ -25,6 +25,11 @@ final class HostKeys implements KeyPairProvider {
 
   static final String CLUSTER_FILE = "ssh_cluster_keys";
 
+  /**
+   * Only our tests set it. Without the better compiler, 3,072 bits take them many seconds a key.
+   */
+  private static final int RSA_BITS = Integer.getInteger("test.sftp.rsa-bits", 3072);
+
   private static final Logger LOG = LoggerFactory.getLogger(HostKeys.class);
 
   /** JSch up to 0.1.55, which says 0.1.54. It knows no ed25519, so it has pinned no such key. */
@@ -99,7 +104,7 @@ final class HostKeys implements KeyPairProvider {
   }
 
   static String generate() {
-    return generate(3072);
+    return generate(RSA_BITS);
   }
 
   static String generate(int rsaBits) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Programs that end, or are killed, without having unmounted. */
 @Tag("slow")
+@Tag("processes")
 class ChildJvmTest extends TwoWorkstations {
   private Process child;
 

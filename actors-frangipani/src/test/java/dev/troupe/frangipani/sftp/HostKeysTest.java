@@ -12,6 +12,7 @@ import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.Session;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -82,7 +83,7 @@ class HostKeysTest {
     String own = ownKey("ssh-ed25519", 256);
     try (TestPort port = port(TestPort.CLUSTER)) {
       assertThat(seen(port)).isEqualTo(own);
-      TestPort.await("it has the cluster's", () -> Files.exists(clusterFile()));
+      Await.until("it has the cluster's", () -> Files.exists(clusterFile()));
       assertThat(seenByJsch(port.server)).isIn(publicKeys(HostKeys.CLUSTER_FILE));
     }
     try (TestPort port = port(UNREACHABLE)) {

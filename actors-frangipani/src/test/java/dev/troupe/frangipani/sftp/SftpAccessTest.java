@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.testing.Await;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -136,7 +137,7 @@ class SftpAccessTest {
         assertThat(greeting(socket)).isEqualTo("Too many sessions");
       }
       only.close();
-      TestPort.await("the place is free", () -> port.server.sessions() == 0);
+      Await.until("the place is free", () -> port.server.sessions() == 0);
       assertThat(port.login().isAuthenticated()).isTrue();
     }
   }

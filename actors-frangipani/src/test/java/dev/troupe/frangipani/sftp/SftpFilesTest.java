@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.TestVolume;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -92,7 +93,7 @@ class SftpFilesTest {
       client.mkdir("lazier");
       assertThat(unwritten()).isPositive();
       client.getSession().close(true);
-      TestPort.await("the session's end syncs", () -> unwritten() == 0);
+      Await.until("the session's end syncs", () -> unwritten() == 0);
     }
     assertThat(files.getPath("/lazier")).as("still mounted").isDirectory();
   }

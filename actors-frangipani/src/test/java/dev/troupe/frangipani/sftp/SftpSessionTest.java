@@ -14,6 +14,7 @@ import com.jcraft.jsch.Session;
 import com.jcraft.jsch.SocketFactory;
 import dev.troupe.frangipani.TestVolume;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -227,7 +228,7 @@ class SftpSessionTest {
         own -> {
           for (int progress = 0; progress < 3; progress++) {
             resetAfter(progress, own.server.port());
-            TestPort.await("the session ends", () -> own.server.sessions() == 0);
+            Await.until("the session ends", () -> own.server.sessions() == 0);
           }
         });
   }
@@ -248,7 +249,7 @@ class SftpSessionTest {
                 public void sessionClosed(org.apache.sshd.common.session.Session closing) {
                   wasOpen.set(channel.isOpen());
                   endInput(channel);
-                  TestPort.await("the channel ends", channel::isClosing);
+                  Await.until("the channel ends", channel::isClosing);
                 }
               });
           session.close(true);

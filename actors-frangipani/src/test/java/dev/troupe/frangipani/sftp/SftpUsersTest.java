@@ -8,6 +8,7 @@ import dev.troupe.frangipani.TestVolume;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,7 +135,7 @@ class SftpUsersTest {
   void aUserOfOtherSystemsHasNoSession() throws Exception {
     ClientSession session = loginWith(HOME).getSession();
     grant(Right.parse("gfs", true));
-    TestPort.await("the session ends", session::isClosed);
+    Await.until("the session ends", session::isClosed);
     assertThatThrownBy(() -> port.login(key)).hasMessageContaining("No more authentication");
   }
 
@@ -143,7 +144,7 @@ class SftpUsersTest {
     port.users.update(List.of());
     ClientSession anonymous = port.login();
     SftpClient sftp = loginWith(HOME);
-    TestPort.await("the anonymous session ends", anonymous::isClosed);
+    Await.until("the anonymous session ends", anonymous::isClosed);
     assertThatThrownBy(() -> port.login("any")).hasMessageContaining("No more authentication");
 
     var handle = sftp.open("/home/ann/new", OpenMode.Write, OpenMode.Create);
@@ -153,7 +154,7 @@ class SftpUsersTest {
     assertThat(files.getPath("/home/ann/new")).hasSize(1);
 
     port.users.update(List.of(User.of("anybody", "secret", HOME)));
-    TestPort.await("the session of the removed key ends", sftp.getSession()::isClosed);
+    Await.until("the session of the removed key ends", sftp.getSession()::isClosed);
     assertThatThrownBy(() -> port.login(key)).hasMessageContaining("No more authentication");
     assertThat(port.login("secret").isAuthenticated()).isTrue();
   }

@@ -1,6 +1,6 @@
 package dev.troupe.frangipani.sftp;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.troupe.testing.TimeFactor.dilated;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
@@ -14,8 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.sshd.client.ClientBuilder;
 import org.apache.sshd.client.SshClient;
@@ -29,7 +27,7 @@ import org.apache.sshd.sftp.client.SftpClientFactory;
 
 /** A server on loopback, and SSHD's client for it. */
 final class TestPort implements AutoCloseable {
-  static final Duration LIMIT = Duration.ofSeconds(60);
+  static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
   /**
    * Made before any login, and shorter than a server's own. The search for RSA's primes takes a
@@ -77,14 +75,6 @@ final class TestPort implements AutoCloseable {
         ConfigFactory.parseMap(settings)
             .atPath("troupe.frangipani.sftp")
             .withFallback(ConfigFactory.defaultReference()));
-  }
-
-  static void await(String what, BooleanSupplier holds) {
-    long start = System.nanoTime();
-    while (!holds.getAsBoolean()) {
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).as(what).isLessThan(LIMIT);
-      LockSupport.parkNanos(5_000_000);
-    }
   }
 
   ClientSession login(KeyPair... keys) throws IOException {

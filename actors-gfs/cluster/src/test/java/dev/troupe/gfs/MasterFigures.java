@@ -1,5 +1,7 @@
 package dev.troupe.gfs;
 
+import static dev.troupe.testing.Await.await;
+
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -24,7 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -266,10 +267,6 @@ final class MasterFigures {
         sorted.get(count / 2),
         sorted.get(count * 99 / 100),
         sorted.get(count - 1));
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   private static double millis(long beganNanos) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The same seed is the same run, message by message, wherever it is played. */
 @Tag("slow")
+@Tag("processes")
 class SameSeedTest {
 
   private static final long SEED = 7;

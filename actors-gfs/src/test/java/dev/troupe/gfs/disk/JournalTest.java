@@ -3,6 +3,7 @@ package dev.troupe.gfs.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.GfsLimits;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -96,9 +97,7 @@ class JournalTest {
       made.add(new FutureTask<>(() -> store.create(own, 1)));
       Thread thread = new Thread(made.get(made.size() - 1));
       thread.start();
-      while (thread.getState() != Thread.State.WAITING) {
-        Thread.onSpinWait();
-      }
+      Await.until(() -> thread.getState() == Thread.State.WAITING);
     }
 
     syncs.release(100);

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.transfer;
 
+import static dev.troupe.testing.Await.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -63,9 +64,5 @@ class TransfersTest {
     assertThat(await(first)).isEqualTo("first");
     assertThat(await(transfers.copy(() -> completedFuture("third")))).isEqualTo("third");
     assertThat(transfers.running()).isOne();
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 }

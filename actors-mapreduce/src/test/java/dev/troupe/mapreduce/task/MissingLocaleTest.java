@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An application whose locale is not installed, so that its JVM knows only ASCII. */
 @Timeout(120)
 @EnabledOnOs(OS.LINUX)
+@Tag("processes")
 class MissingLocaleTest {
 
   /**

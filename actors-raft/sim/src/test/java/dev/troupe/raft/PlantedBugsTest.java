@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One mistake for each build; all ten are {@link PlantedBugHunt}. */
 @Tag("soak")
+@Tag("processes")
 class PlantedBugsTest {
 
   @Test

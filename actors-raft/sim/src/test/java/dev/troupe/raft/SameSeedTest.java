@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The same seed is the same run, line by line, wherever it is played. */
 @Tag("slow")
+@Tag("processes")
 class SameSeedTest {
 
   private static final long SEED = 7;

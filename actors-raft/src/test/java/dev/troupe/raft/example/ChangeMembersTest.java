@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How to change who is in a group, as the manual quotes it; here on four nodes in one JVM. */
 @Tag("slow")
+@Tag("cluster")
 class ChangeMembersTest {
 
   private static final List<String> FIRST = List.of("n1", "n2", "n3");

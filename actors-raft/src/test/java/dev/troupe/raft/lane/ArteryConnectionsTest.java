@@ -1,7 +1,9 @@
 package dev.troupe.raft.lane;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.real.RealCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("cluster")
 class ArteryConnectionsTest {
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(1));
   private static final String SETTINGS =
       """
       pekko.cluster.downing-provider-class = ""
@@ -36,12 +39,12 @@ class ArteryConnectionsTest {
       ArteryConnections there = ArteryConnections.of(system).orElseThrow();
       ArteryConnections back = ArteryConnections.of(cluster.node("b").system()).orElseThrow();
       TestProbe<String> ended = TestProbe.create(system);
-      ended.awaitAssert(
+      Await.asserted(
           LIMIT, () -> assertThat(there.reachability(peer)).isEqualTo(Reachability.REACHABLE));
 
       cluster.cut("a", "b");
       watchMissingActor(system, peer, "during-cut", ended);
-      ended.awaitAssert(
+      Await.asserted(
           LIMIT, () -> assertThat(there.reachability(peer)).isEqualTo(Reachability.UNREACHABLE));
       there.end(peer);
       cluster.heal();

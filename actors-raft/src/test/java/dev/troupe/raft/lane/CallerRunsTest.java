@@ -1,11 +1,13 @@
 package dev.troupe.raft.lane;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 public class CallerRunsTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(20));
 
   /** Arrives with the names of the threads that wrote it and read it. */
   record Threads(String wrote, String read) {}
@@ -120,7 +122,7 @@ public class CallerRunsTest {
     TestProbe<Threads> inbox = node().createTestProbe();
     ActorRef<Threads> there = seenFrom(a, inbox);
     // While the connection is being made, the pool has Artery's actors.
-    inbox.awaitAssert(
+    Await.success(
         LIMIT,
         () -> {
           NodeLoop.of(a.system()).loop().execute(() -> there.tell(ASK));
@@ -164,7 +166,7 @@ public class CallerRunsTest {
     for (int i = 0; i < 3; i++) {
       TestProbe<Threads> inbox = b.createTestProbe();
       ActorRef<Threads> there = seenFrom(a, inbox);
-      inbox.awaitAssert(
+      Await.success(
           LIMIT,
           () -> {
             NodeLoop.of(a.system()).loop().execute(() -> there.tell(ASK));

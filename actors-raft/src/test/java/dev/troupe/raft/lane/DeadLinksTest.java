@@ -1,9 +1,11 @@
 package dev.troupe.raft.lane;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.FreePorts;
 import dev.troupe.testkit.process.TcpRelay;
 import io.netty.buffer.ByteBuf;
@@ -18,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DeadLinksTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(20));
   private static final String BEHIND_RELAYS = "127.0.1.2";
 
   private final List<ActorSystem<?>> systems = new ArrayList<>();
@@ -77,14 +78,6 @@ class DeadLinksTest {
     }
   }
 
-  private static void await(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime() - deadline).as(what).isNegative();
-      Thread.onSpinWait();
-    }
-  }
-
   @Test
   void aLaneWithoutAnswersIsGivenUpAndMadeAnew() throws Exception {
     int port = FreePorts.one();
@@ -96,11 +89,11 @@ class DeadLinksTest {
       ActorSystem<?> other = start(BEHIND_RELAYS, port, lanePort);
       lanes(other, lanePort);
       String to = other.address().toString();
-      await("a lane", () -> isUp(from, to));
+      Await.until("a lane", LIMIT, () -> isUp(from, to));
       lane.dropFromTarget();
-      await("is given up", () -> !from.isUp(to));
+      Await.until("is given up", LIMIT, () -> !from.isUp(to));
       lane.heal();
-      await("is there again", () -> isUp(from, to));
+      Await.until("is there again", LIMIT, () -> isUp(from, to));
     }
   }
 

@@ -1,10 +1,12 @@
 package dev.troupe.raft.lane;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.RaftSettings;
+import dev.troupe.testing.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -42,7 +44,7 @@ import scala.Option;
 /** With TLS on Artery, a lane has the same TLS. */
 class LaneTlsTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(20));
 
   /** The mutant hunt runs this test from {@code sim/}, one folder further down. */
   private static final Path PEM =
@@ -113,8 +115,7 @@ class LaneTlsTest {
   void nodesWithTheSameAuthorityHaveALane() {
     Node a = start();
     Node b = start();
-    a.inbox()
-        .awaitAssert(LIMIT, () -> assertThat(a.lanes().send(b.address(), NAME, MESSAGE)).isTrue());
+    Await.asserted(LIMIT, () -> assertThat(a.lanes().send(b.address(), NAME, MESSAGE)).isTrue());
     b.inbox().expectMessage(LIMIT, MESSAGE);
   }
 
@@ -164,13 +165,12 @@ class LaneTlsTest {
     Node a = callerRefuses ? strict : start();
     Node b = callerRefuses ? start() : strict;
     // The second call shows that the first has ended without a lane.
-    a.inbox()
-        .awaitAssert(
-            LIMIT,
-            () -> {
-              a.call(b.address(), b.lanes().port());
-              return assertThat(made.get(1).refusals().get()).isGreaterThan(1);
-            });
+    Await.success(
+        LIMIT,
+        () -> {
+          a.call(b.address(), b.lanes().port());
+          return assertThat(made.get(1).refusals().get()).isGreaterThan(1);
+        });
     assertThat(a.lanes().isUp(b.address())).isFalse();
     b.inbox().expectNoMessage();
   }

@@ -6,6 +6,7 @@ import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;

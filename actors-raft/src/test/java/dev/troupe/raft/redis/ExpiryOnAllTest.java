@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Tag("cluster")
 class ExpiryOnAllTest {
 
   private static final List<String> MEMBERS = List.of("n1", "n2", "n3");

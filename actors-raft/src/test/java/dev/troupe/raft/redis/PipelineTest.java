@@ -10,6 +10,7 @@ import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.testing.Await;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

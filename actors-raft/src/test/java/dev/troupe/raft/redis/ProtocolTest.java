@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.CallFailure;
+import dev.troupe.testing.Await;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -2,6 +2,7 @@ package dev.troupe.raft.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 @Tag("slow")
+@Tag("cluster")
 class RealFaultsTest {
 
   /** Longer than any test waits for an answer, so that what ends a command is its own limit. */

@@ -10,6 +10,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.real.RealCluster;
 import java.nio.file.Path;
 import java.time.Duration;

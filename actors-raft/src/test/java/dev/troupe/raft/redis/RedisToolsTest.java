@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Redis' own tools, where they are installed: {@code scripts/install-test-tools}. */
+@Tag("client")
+@Tag("processes")
 class RedisToolsTest {
 
   @TempDir private Path folder;

@@ -29,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("client")
+@Tag("cluster")
+@Tag("processes")
 class LinuxDifferentialTest {
   private static final int SEEDS = Integer.getInteger("vm.seeds", 60);
   private static final String SETTINGS =

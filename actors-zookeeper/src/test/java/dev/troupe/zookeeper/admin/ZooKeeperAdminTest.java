@@ -3,6 +3,7 @@ package dev.troupe.zookeeper.admin;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import dev.troupe.zookeeper.TestEnsemble;
 import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.port.ZooKeeperPort;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.zookeeper.CreateMode;
@@ -75,16 +75,9 @@ class ZooKeeperAdminTest {
   /** A busy machine may have an election at any time. */
   private static String served(int member, String word) throws Exception {
     List<String> last = new ArrayList<>();
-    await(() -> last.add(ask(member, word)) && !last.get(last.size() - 1).equals(NOT_SERVING));
+    Await.until(
+        () -> last.add(ask(member, word)) && !last.get(last.size() - 1).equals(NOT_SERVING));
     return last.get(last.size() - 1);
-  }
-
-  private static void await(Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + TestEnsemble.LIMIT.toNanos();
-    while (!condition.call()) {
-      assertThat(deadline - System.nanoTime()).isPositive();
-      Thread.sleep(20);
-    }
   }
 
   private static Map<String, String> pairs(String text, String between) {
@@ -99,7 +92,7 @@ class ZooKeeperAdminTest {
   @Order(1)
   void theWordsHaveTheShapesThatToolsParse() throws Exception {
     assertThat(ask(0, "ruok")).isEqualTo("imok\n");
-    await(() -> ask(0, "isro").equals("rw\n"));
+    Await.until(() -> ask(0, "isro").equals("rw\n"));
     String stats =
         """
         Latency min/avg/max: \\d+/\\d+\\.\\d+/\\d+
@@ -141,7 +134,7 @@ class ZooKeeperAdminTest {
   @Test
   @Order(1)
   void oneMemberLeadsAndCountsItsFollower() throws Exception {
-    await(
+    Await.until(
         () -> {
           String both = ask(0, "mntr") + ask(1, "mntr");
           return Map.of("server_state", "leader", "synced_followers", "1").entrySet().stream()
@@ -197,9 +190,9 @@ class ZooKeeperAdminTest {
         .containsEntry("error", null)
         .containsEntry("path_to_session_ids", Map.of("/secret", List.of(id)));
     assertThat(run(AdminCommand.WATCH_SUMMARY)).containsEntry("num_total_watches", 1L);
-    await(() -> "127.0.0.1".equals(run(AdminCommand.LEADER).get("leader_ip")));
+    Await.until(() -> "127.0.0.1".equals(run(AdminCommand.LEADER).get("leader_ip")));
     for (AdminCommand command : AdminCommand.values()) {
-      await(() -> run(command).get("error") == null);
+      Await.until(() -> run(command).get("error") == null);
     }
   }
 
@@ -208,7 +201,7 @@ class ZooKeeperAdminTest {
   void withoutALeaderItSaysThatItDoesNotServe() throws Exception {
     client.close();
     ensemble.stop(1);
-    await(() -> ask(0, "srvr").equals(NOT_SERVING));
+    Await.until(() -> ask(0, "srvr").equals(NOT_SERVING));
     assertThat(ask(0, "mntr")).isEqualTo(NOT_SERVING);
     assertThat(ask(0, "isro")).isEqualTo("null\n");
     assertThat(ask(0, "ruok")).isEqualTo("imok\n");

@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper.recipe;
 
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,7 @@ class DoubleBarrierRoundsTest extends RecipeStage {
     Participant slow = entering(before(REGISTERED, overtaken::join, barrier("/overtaken")));
     Participant partner;
     try {
-      await(() -> Sequential.inOrder(children("/overtaken")).size() == 1);
+      Await.until(() -> Sequential.inOrder(children("/overtaken")).size() == 1);
       partner = entering(barrier("/overtaken"));
       partner.replies().expectMessage(new DoubleBarrier.Entered());
       round("/overtaken");

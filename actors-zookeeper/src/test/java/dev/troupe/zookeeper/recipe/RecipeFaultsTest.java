@@ -2,6 +2,7 @@ package dev.troupe.zookeeper.recipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.TcpRelay;
 import dev.troupe.zookeeper.client.SessionState;
 import dev.troupe.zookeeper.client.ZooKeeperClient;
@@ -102,7 +103,7 @@ class RecipeFaultsTest extends RecipeStage {
     actors
         .spawn(deafFrom(2, relay, Counter.create(far(), "/once")))
         .tell(new Counter.Add(1, LIMIT, asker.ref()));
-    await(() -> data("/once").equals("1"));
+    Await.until(() -> data("/once").equals("1"));
     actors.spawn(Counter.create(other, "/once")).tell(new Counter.Add(10, LIMIT, asker.ref()));
     asker.expectMessage(new Counter.Value(11));
     relay.heal();
@@ -187,7 +188,7 @@ class RecipeFaultsTest extends RecipeStage {
     actors
         .spawn(deafFrom(2, relay, Counter.create(far, "/x/counter")))
         .tell(new Counter.Add(1, LIMIT, adder.ref()));
-    await(() -> data("/x/counter").equals("1"));
+    Await.until(() -> data("/x/counter").equals("1"));
     long session = far.session().id();
     relay.cut();
 
@@ -206,7 +207,7 @@ class RecipeFaultsTest extends RecipeStage {
             new ConfigurationWriter.Publish(Map.of("k", "v"), LIMIT, actors.system().ignoreRef()));
     relay.heal();
 
-    await(() -> far.state() == SessionState.CONNECTED);
+    Await.until(() -> far.state() == SessionState.CONNECTED);
     assertThat(far.session().id()).isNotEqualTo(session);
     rival.stop();
     assertThat(List.of(first, second, granted(leader))).isSorted().doesNotHaveDuplicates();

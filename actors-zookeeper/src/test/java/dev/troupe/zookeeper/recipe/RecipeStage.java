@@ -3,6 +3,7 @@ package dev.troupe.zookeeper.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.TcpRelay;
 import dev.troupe.zookeeper.ServerReport;
 import dev.troupe.zookeeper.TestEnsemble;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.Behavior;
@@ -94,12 +94,6 @@ abstract class RecipeStage {
     return actors.createTestProbe();
   }
 
-  static void await(BooleanSupplier condition) {
-    probe()
-        .awaitAssert(
-            LIMIT, Duration.ofMillis(10), () -> assertThat(condition.getAsBoolean()).isTrue());
-  }
-
   /** In the order of their numbers, if they have any. */
   static List<String> children(String path) {
     List<String> names = get(Znodes.recover(other.getChildren(path), Code.NONODE, List.of()));
@@ -108,7 +102,7 @@ abstract class RecipeStage {
   }
 
   static void awaitChildren(String path, int count) {
-    await(() -> children(path).size() == count);
+    Await.until(() -> children(path).size() == count);
   }
 
   static String data(String path) {

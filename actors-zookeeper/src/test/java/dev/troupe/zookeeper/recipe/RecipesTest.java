@@ -3,6 +3,7 @@ package dev.troupe.zookeeper.recipe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import dev.troupe.zookeeper.client.ClientSettings;
 import dev.troupe.zookeeper.client.SessionState;
 import dev.troupe.zookeeper.client.Znodes;
@@ -81,14 +82,14 @@ class RecipesTest extends RecipeStage {
     List<String> line = children("/herd").stream().map(name -> "/herd/" + name).toList();
 
     // The holder watches its own znode. Beside that, each has its successor alone.
-    await(
+    Await.until(
         () ->
             line.stream().map(RecipeStage::watchers).toList().equals(List.of(2L, 1L, 1L, 1L, 0L)));
     assertThat(watchers("/herd")).isZero();
 
     locks.get(2).tell(new Lock.Release(owners.get(2).ref()));
     owners.get(2).expectMessage(new Tenure.Released());
-    await(() -> watchers(line.get(2)) == 0 && watchers(line.get(1)) == 2);
+    Await.until(() -> watchers(line.get(2)) == 0 && watchers(line.get(1)) == 2);
     locks.get(0).tell(new Lock.Release(owners.get(0).ref()));
     granted(owners.get(1));
     owners.get(3).expectNoMessage(SHORT);
@@ -207,7 +208,7 @@ class RecipesTest extends RecipeStage {
     slow.tell(new DoubleBarrier.Leave(LIMIT, partner.ref()));
     fails(partner, Reason.REFUSED);
     get(other.sync());
-    await(() -> Sequential.inOrder(children("/rounds")).isEmpty());
+    Await.until(() -> Sequential.inOrder(children("/rounds")).isEmpty());
     slow.tell(new DoubleBarrier.Enter(LIMIT, partner.ref()));
 
     var barrier = actors.spawn(DoubleBarrier.create(client, "/rounds", 2));
@@ -426,7 +427,7 @@ class RecipesTest extends RecipeStage {
         };
     actors.spawn(
         before(1, halfOfAChange, ConfigurationReader.create(client, "/half", subscriber.ref())));
-    await(() -> data("/half/values/a").equals("2") && watchers("/half/ready") == 1);
+    Await.until(() -> data("/half/values/a").equals("2") && watchers("/half/ready") == 1);
     writer.tell(new ConfigurationWriter.Publish(Map.of("a", "2", "b", "2"), LIMIT, master.ref()));
     assertThat(subscriber.expectMessageClass(ConfigurationReader.Configuration.class).values())
         .isEqualTo(Map.of("a", "2", "b", "2"));

@@ -1,5 +1,6 @@
 package dev.troupe.bench.launch;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProgramTest {
 
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(2));
 
   @Test
   void whatIsMissingIsToldWithTheRemedy(@TempDir Path empty) {

@@ -1,5 +1,6 @@
 package dev.troupe.bench.peer;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -25,7 +26,7 @@ class ZooKeeperClientTest {
   private static final int TICK_MILLIS = 2_000;
   private static final int ANY_PORT = 0;
   private static final int CLIENTS = 10;
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
   @TempDir Path folder;
 

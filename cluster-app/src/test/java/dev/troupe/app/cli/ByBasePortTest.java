@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.kv.cli.KvCommand;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Json;
@@ -37,6 +38,7 @@ import picocli.CommandLine;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 @Tag("slow")
+@Tag("processes")
 class ByBasePortTest {
 
   @TempDir Path folder;
@@ -54,10 +56,7 @@ class ByBasePortTest {
   }
 
   private int run(String... args) {
-    return TroupeCommand.commandLine()
-        .setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(err, true))
-        .execute(args);
+    return MainInThisJvm.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
   }
 
   private String port() {

@@ -3,6 +3,7 @@ package dev.troupe.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.PidFile;
 import dev.troupe.app.ops.Place;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 @Tag("slow")
+@Tag("processes")
 class HandStartedTest {
 
   @TempDir Path folder;
@@ -80,10 +82,7 @@ class HandStartedTest {
   }
 
   private int run(String... words) {
-    return TroupeCommand.commandLine()
-        .setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(err, true))
-        .execute(words);
+    return MainInThisJvm.run(new PrintWriter(out, true), new PrintWriter(err, true), words);
   }
 
   @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
@@ -94,10 +95,10 @@ class MembersRequestTest {
     asked.clear();
     List<String> words = new ArrayList<>(List.of(("members " + line).split(" ", -1)));
     words.add("--data=" + folder);
-    return TroupeCommand.commandLine()
-        .setOut(new PrintWriter(new StringWriter()))
-        .setErr(new PrintWriter(err, true))
-        .execute(words.toArray(String[]::new));
+    return MainInThisJvm.run(
+        new PrintWriter(new StringWriter()),
+        new PrintWriter(err, true),
+        words.toArray(String[]::new));
   }
 
   private static String progress(String state, int chunks) {

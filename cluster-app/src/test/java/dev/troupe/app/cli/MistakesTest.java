@@ -2,6 +2,7 @@ package dev.troupe.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import java.io.IOException;
@@ -41,10 +42,10 @@ class MistakesTest {
   }
 
   private int run(String line) {
-    return TroupeCommand.commandLine()
-        .setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(err, true))
-        .execute(line.replace("@", folder + "/").split(" "));
+    return MainInThisJvm.run(
+        new PrintWriter(out, true),
+        new PrintWriter(err, true),
+        line.replace("@", folder + "/").split(" "));
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
@@ -33,6 +34,7 @@ import picocli.CommandLine;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 @Tag("slow")
+@Tag("processes")
 class OwnMachineTest {
 
   private static final String OTHERS =
@@ -93,15 +95,14 @@ class OwnMachineTest {
   }
 
   private int run(String line) {
-    return TroupeCommand.commandLine()
-        .setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(err, true))
-        .execute(
-            line.replace("FILE", config.toString())
-                .replace("HTTP", "127.0.0.1:" + node.place().http())
-                .replace("PORT", "" + node.place().http())
-                .replace("BASE", "" + base)
-                .split(" "));
+    return MainInThisJvm.run(
+        new PrintWriter(out, true),
+        new PrintWriter(err, true),
+        line.replace("FILE", config.toString())
+            .replace("HTTP", "127.0.0.1:" + node.place().http())
+            .replace("PORT", "" + node.place().http())
+            .replace("BASE", "" + base)
+            .split(" "));
   }
 
   @ParameterizedTest

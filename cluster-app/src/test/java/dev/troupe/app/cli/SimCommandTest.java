@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Main;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.testkit.process.JavaProcess;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,16 +19,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code sim} says and how it ends; what it plays is tested where that lives. */
+@Tag("processes")
 class SimCommandTest {
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
   private int run(String line) {
-    return TroupeCommand.commandLine()
-        .setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(err, true))
-        .execute(line.split(" "));
+    return MainInThisJvm.run(
+        new PrintWriter(out, true), new PrintWriter(err, true), line.split(" "));
   }
 
   @ParameterizedTest

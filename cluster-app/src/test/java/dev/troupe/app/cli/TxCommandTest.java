@@ -1,12 +1,13 @@
 package dev.troupe.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
+import dev.troupe.testing.Await;
 import dev.troupe.tx.Coordinator;
 import dev.troupe.tx.Resource;
 import dev.troupe.tx.ResourceParticipant;
@@ -17,7 +18,6 @@ import dev.troupe.tx.TxSetup;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An application's resource has woken up in doubt, and its coordinator is gone. */
 @Tag("slow")
+@Tag("tx")
 class TxCommandTest {
   private static final TxId ID = new TxId(86_400_000, 7, 1);
 
@@ -91,17 +92,9 @@ class TxCommandTest {
       troupe(ExitCode.OK, "tx resolve till" + at + ID + " commit --force");
       system.systemActorOf(Coordinator.create(setup), "head-office", Props.empty());
       Transactions client = Transactions.connect(system, setup);
-      assertTimeoutPreemptively(
-          Duration.ofMinutes(1),
-          () -> {
-            while (client
-                .heuristicOutcomes(setup.coordinator())
-                .toCompletableFuture()
-                .get()
-                .isEmpty()) {
-              Thread.onSpinWait();
-            }
-          });
+      Await.until(
+          () ->
+              !client.heuristicOutcomes(setup.coordinator()).toCompletableFuture().get().isEmpty());
 
       assertThat(troupe(ExitCode.OK, "tx in-doubt " + office))
           .containsSubsequence(ID.toString(), "till", "heuristic", "an operator has committed it");
@@ -120,9 +113,7 @@ class TxCommandTest {
   private static String troupe(int status, String words) {
     StringWriter said = new StringWriter();
     PrintWriter to = new PrintWriter(said, true);
-    assertThat(TroupeCommand.commandLine().setOut(to).setErr(to).execute(words.split(" ")))
-        .as(said::toString)
-        .isEqualTo(status);
+    assertThat(MainInThisJvm.run(to, to, words.split(" "))).as(said::toString).isEqualTo(status);
     return said.toString();
   }
 

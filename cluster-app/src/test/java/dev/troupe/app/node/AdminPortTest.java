@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -12,6 +13,7 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.net.tls.ClientTls;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -32,8 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node of {@code troupe init}, as the administrator's folder and strangers reach it. */
 @Tag("slow")
+@Tag("node")
+@Tag("cluster")
 class AdminPortTest {
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(1));
   @TempDir private static Path top;
   private static NodeRuntime node;
   private static KnownCluster cluster;
@@ -65,7 +69,7 @@ class AdminPortTest {
         .start();
     serves.get(3, TimeUnit.MINUTES);
     KnownCluster cluster = AdminFile.cluster(top.resolve("admin/admin.conf")).orElseThrow();
-    NodesInThisJvm.await(() -> new ClusterView(new StatusClient().ask(cluster)).exitCode() == 0);
+    Await.until(() -> new ClusterView(new StatusClient().ask(cluster)).exitCode() == 0);
     return node;
   }
 

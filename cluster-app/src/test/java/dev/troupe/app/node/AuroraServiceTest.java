@@ -14,6 +14,7 @@ import dev.troupe.app.aurora.SqlClient;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.RouteSecret;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -43,6 +44,8 @@ import org.sqlite.JDBC;
 
 /** The role {@code aurora} on nodes, and {@code troupe sql}. */
 @Timeout(300)
+@Tag("aurora")
+@Tag("cluster")
 class AuroraServiceTest {
   /** Without lingering, an answer breaks off at once if its request asks to close. */
   private static final String PATIENT =
@@ -193,7 +196,7 @@ class AuroraServiceTest {
     assertThat(troupe.json("sql", "tables").findValuesAsText("name")).containsExactly("large", "t");
     assertThat(count("large")).isEqualTo(3);
     Path transfers = nodes.places().get(0).data().resolve("aurora-transfers");
-    NodesInThisJvm.await(() -> transfers.toFile().list().length == 0);
+    Await.until(() -> transfers.toFile().list().length == 0);
   }
 
   private void backups() throws Exception {
@@ -250,15 +253,14 @@ class AuroraServiceTest {
     String writer = troupe.json("sql", "status").path("writer").asText();
     int leaving = writer.equals("w1") ? 1 : 2;
     Place stays = nodes.places().get(3 - leaving);
-    NodesInThisJvm.await(
+    Await.until(
         () ->
             get(stays, "/page/aurora/volume").at("/replicas/0/state").asText().equals("following"));
-    NodesInThisJvm.await(
+    Await.until(
         () -> get(stays, "/page/aurora/volume").path("writerState").asText().equals("open"));
     assertThat(troupe.run(OK, "sql", "status"))
         .contains("writer " + writer + ": open", "replica " + stays.name());
-    NodesInThisJvm.await(
-        () -> get(stays, "/status").at("/services/aurora/writer").asText().equals(writer));
+    Await.until(() -> get(stays, "/status").at("/services/aurora/writer").asText().equals(writer));
     troupe.run(OK, "members", "remove", writer);
     nodes.stop(leaving);
     troupe.run(OK, "sql", "INSERT INTO t VALUES (3)");

@@ -1,12 +1,13 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.security.auth.module.UnixSystem;
 import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.FreePorts;
 import java.io.File;
 import java.io.IOException;
@@ -29,8 +30,7 @@ import java.util.stream.Stream;
 /** Headless Chromium, through the few WebDriver commands that the page's test needs. */
 final class Browser implements AutoCloseable {
 
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final Duration POLL = Duration.ofMillis(200);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(2));
 
   private static final List<String> FLAGS =
       List.of(
@@ -84,7 +84,10 @@ final class Browser implements AutoCloseable {
             .redirectOutput(log.toFile())
             .start();
     try {
-      Waits.until(LIMIT, POLL, () -> !driver.isAlive() || read(log).contains("successfully"));
+      Await.until(
+          "the driver starts",
+          LIMIT,
+          () -> !driver.isAlive() || read(log).contains("successfully"));
       assertThat(read(log)).contains("started successfully");
       address += "/" + post("", capabilities()).path("sessionId").asText();
     } catch (RuntimeException | AssertionError e) {
@@ -189,9 +192,11 @@ final class Browser implements AutoCloseable {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    if (!Waits.until(LIMIT, POLL, () -> holds(condition))) {
+    try {
+      Await.until(what, LIMIT, () -> holds(condition));
+    } catch (AssertionError late) {
       String shown = text().replace("\n", " | ");
-      throw new AssertionError("the page lacks " + what + ": " + shown + "\n" + complaints());
+      throw new AssertionError("the page lacks " + what + ": " + shown + "\n" + complaints(), late);
     }
   }
 

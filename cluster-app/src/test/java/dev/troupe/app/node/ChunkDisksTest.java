@@ -1,12 +1,12 @@
 package dev.troupe.app.node;
 
-import static dev.troupe.app.node.NodesInThisJvm.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two real nodes with two folders each, and a file that nobody reads. */
 @Tag("slow")
+@Tag("gfs")
+@Tag("cluster")
 class ChunkDisksTest {
   private static final int CHUNK = 2 << 20;
   private static final int CHUNKS = 4;
@@ -37,13 +39,12 @@ class ChunkDisksTest {
   private static Said run(Object... words) {
     StringWriter text = new StringWriter();
     int status =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(text, true))
-            .setErr(new PrintWriter(text, true))
-            .execute(
-                Stream.concat(Stream.of(words), Stream.of("--data=" + data))
-                    .map(Object::toString)
-                    .toArray(String[]::new));
+        MainInThisJvm.run(
+            new PrintWriter(text, true),
+            new PrintWriter(text, true),
+            Stream.concat(Stream.of(words), Stream.of("--data=" + data))
+                .map(Object::toString)
+                .toArray(String[]::new));
     return new Said(status, text.toString());
   }
 
@@ -64,7 +65,7 @@ class ChunkDisksTest {
             .formatted(CHUNK));
     nodes = new NodesInThisJvm(data, 2, AllServices::start);
     nodes.remember();
-    await(() -> run("status").status() == ExitCode.OK);
+    Await.until(() -> run("status").status() == ExitCode.OK);
     byte[] bytes = new byte[CHUNKS * CHUNK];
     new Random(1).nextBytes(bytes);
     Said put = run("gfs", "put", Files.write(here.resolve("file"), bytes), "/file");
@@ -107,9 +108,9 @@ class ChunkDisksTest {
       file.write(last ^ 1);
     }
 
-    await(() -> status(0).scrubbing().damaged() == 1);
+    Await.until(() -> status(0).scrubbing().damaged() == 1);
 
-    await(() -> isSame(replica, good) && status(0).damaged() == 0);
+    Await.until(() -> isSame(replica, good) && status(0).damaged() == 0);
   }
 
   @Test
@@ -120,14 +121,15 @@ class ChunkDisksTest {
     Files.move(second, here.resolve("taken out"));
     Files.createFile(second); // so that the chunkserver cannot make the folder anew
 
-    await(() -> run("status").text().contains("degraded: the disk " + second + " has failed"));
+    Await.until(
+        () -> run("status").text().contains("degraded: the disk " + second + " has failed"));
     assertThat(run("status").status()).isEqualTo(ExitCode.DEGRADED);
-    await(() -> replicas(data.resolve("n2/gfs")).size() == CHUNKS);
+    Await.until(() -> replicas(data.resolve("n2/gfs")).size() == CHUNKS);
     assertThat(status(1).state()).isEqualTo("serving");
 
     Files.delete(second);
 
-    await(() -> run("status").status() == ExitCode.OK);
+    Await.until(() -> run("status").status() == ExitCode.OK);
     assertThat(status(1).disks()).hasSize(2).noneMatch(ChunkServerStatus.Disk::failed);
   }
 }

@@ -16,6 +16,7 @@ import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.session.WriteGuard;
 import dev.troupe.net.users.Users;
+import dev.troupe.testing.Await;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -62,6 +63,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Timeout(300)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("users")
+@Tag("node")
+@Tag("client")
+@Tag("cluster")
+@Tag("processes")
 class ClientPortsTest {
   private static final Path PEM =
       Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();
@@ -130,7 +136,7 @@ class ClientPortsTest {
     troupe = new Commands(data);
     ports = node.places().get(0).ports();
     for (String system : SYSTEMS.split(",", -1)) {
-      NodesInThisJvm.await(() -> answers(Probe.get("/health/" + system, HERE, 200)));
+      Await.until(() -> answers(Probe.get("/health/" + system, HERE, 200)));
     }
   }
 
@@ -203,7 +209,7 @@ class ClientPortsTest {
         socket.close();
       }
     }
-    NodesInThisJvm.await(() -> answers(port, Probe.of(port), HERE, false));
+    Await.until(() -> answers(port, Probe.of(port), HERE, false));
   }
 
   @ParameterizedTest

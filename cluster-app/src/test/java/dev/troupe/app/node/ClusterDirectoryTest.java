@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.app.node.ClusterDirectory.Node;
 import dev.troupe.net.Address;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Services of two nodes find each other through the cluster, and speak over their data lanes. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Tag("node")
+@Tag("cluster")
 class ClusterDirectoryTest {
 
   private static final String ROLE = "gfs";
@@ -63,7 +66,7 @@ class ClusterDirectoryTest {
                           Props.empty()));
       // A node may be in the cluster before its services have started, and no greeting is repeated.
       registered.add(self);
-      NodesInThisJvm.await(() -> registered.size() == 2);
+      Await.until(() -> registered.size() == 2);
       node.cluster()
           .subscribe(
               nodes ->
@@ -90,13 +93,13 @@ class ClusterDirectoryTest {
     NodesInThisJvm nodes =
         new NodesInThisJvm(
             folder, 2, (system, settings) -> PlayedServices.start(system, settings, services));
-    NodesInThisJvm.await(() -> seen("n1", "n2", true) && seen("n2", "n1", true));
-    NodesInThisJvm.await(() -> heard.get("n1").get() != null && heard.get("n2").get() != null);
+    Await.until(() -> seen("n1", "n2", true) && seen("n2", "n1", true));
+    Await.until(() -> heard.get("n1").get() != null && heard.get("n2").get() != null);
     Node second = directories.get("n1").playing(ROLE).get(1);
     assertThat(second.address("greeter")).isEqualTo(heard.get("n1").get());
     assertThat(directories.get("n1").playing("nothing")).isEmpty();
     nodes.stop(1);
-    NodesInThisJvm.await(() -> seen("n1", "n2", false));
+    Await.until(() -> seen("n1", "n2", false));
     assertThat(directories.get("n1").nodes().get("n1").reachable()).isTrue();
     nodes.stop();
   }

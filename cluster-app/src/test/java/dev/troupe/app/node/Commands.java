@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.LocalHttp;
 import dev.troupe.app.ops.Place;
@@ -45,10 +45,8 @@ record Commands(Path folder) {
     line.addAll(
         line.contains("--") ? line.indexOf("--") : line.size(), List.of("--data", "" + folder));
     int ended =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(out, true))
-            .setErr(new PrintWriter(err, true))
-            .execute(line.toArray(String[]::new));
+        MainInThisJvm.run(
+            new PrintWriter(out, true), new PrintWriter(err, true), line.toArray(String[]::new));
     assertThat(ended).as("%s%s", out, out.equals(err) ? "" : err).isEqualTo(status);
   }
 

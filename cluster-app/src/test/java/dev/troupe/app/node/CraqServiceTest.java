@@ -13,6 +13,7 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.craq.Craq;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.Key;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The role {@code craq} on nodes. */
 @Timeout(300)
+@Tag("craq")
+@Tag("cluster")
 class CraqServiceTest {
   @TempDir Path folder;
 
@@ -69,7 +72,7 @@ class CraqServiceTest {
         nodes.start(node);
       }
       Place stays = nodes.places().get(1);
-      NodesInThisJvm.await(
+      Await.until(
           () -> {
             JsonNode now = get(stays, "/chains");
             return now.path("settled").asBoolean()
@@ -117,7 +120,7 @@ class CraqServiceTest {
     try {
       nodes.start(0);
       Place node = nodes.places().get(0);
-      NodesInThisJvm.await(() -> get(node, "/chains").path("settled").asBoolean());
+      Await.until(() -> get(node, "/chains").path("settled").asBoolean());
       Craq craq = CraqNode.get(nodes.system(0)).client();
       Key key = Key.of("session");
       craq.set(key, new byte[] {7}).toCompletableFuture().join();

@@ -1,6 +1,5 @@
 package dev.troupe.app.node;
 
-import static dev.troupe.app.node.NodesInThisJvm.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
@@ -8,6 +7,7 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.users.Users;
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A service that refuses work says so with its remedy. */
 @Tag("slow")
+@Tag("node")
+@Tag("cluster")
 class DegradedTest {
   @TempDir static Path data;
   private static NodesInThisJvm nodes;
@@ -58,7 +60,7 @@ class DegradedTest {
       run(write + name + "x".repeat(bytes));
     }
 
-    await(() -> isDegraded(service));
+    Await.until(() -> isDegraded(service));
     assertThat(new Commands(data).run(ExitCode.DEGRADED, "status")).contains(remedy);
     assertThat(Commands.send(node, "GET", "/health/" + service).body()).contains(remedy);
     assertThat(Commands.send(node, "GET", "/health").statusCode()).isEqualTo(200);
@@ -70,7 +72,7 @@ class DegradedTest {
     }
     if (!delete.isEmpty()) {
       run(delete + " /a");
-      await(() -> !isDegraded(service));
+      Await.until(() -> !isDegraded(service));
     }
   }
 

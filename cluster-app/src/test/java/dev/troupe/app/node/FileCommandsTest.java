@@ -14,6 +14,7 @@ import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.app.socket.SocketClient;
 import dev.troupe.gfs.Gfs;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -42,6 +43,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that {@code troupe gfs} and {@code troupe fs} share, on one node in this JVM. */
 @Tag("slow")
+@Tag("gfs")
+@Tag("frangipani")
+@Tag("cluster")
 class FileCommandsTest {
   @TempDir static Path data;
   private static NodesInThisJvm nodes;
@@ -200,7 +204,7 @@ class FileCommandsTest {
       assertThat(node.read("/thin/empty").orElseThrow().size()).isZero();
       assertThat(node.read("/thin/large")).isEmpty();
     }
-    NodesInThisJvm.await(() -> workstations() == 0);
+    Await.until(() -> workstations() == 0);
 
     List<String> borrowed = reads();
     Path sockets = cluster.places().get(0).data().resolve("fs-socket");

@@ -1,9 +1,10 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
@@ -43,6 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code backup --all} from one node in this JVM, and {@code restore} into another. */
 @Tag("slow")
+@Tag("backup")
+@Tag("cluster")
 class FolderBackupTest {
   private static final int CHUNK = 100_000;
 
@@ -80,11 +82,7 @@ class FolderBackupTest {
                 Stream.of(line.split(" ")).map(word -> word.replace("~", here.toString())),
                 Stream.of(line.contains("--config") ? "--timeout=30" : "--data=" + data))
             .toArray(String[]::new);
-    assertThat(
-            TroupeCommand.commandLine()
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute(words))
+    assertThat(MainInThisJvm.run(new PrintWriter(out, true), new PrintWriter(err, true), words))
         .as("%s: %s%s", line, out, err)
         .isEqualTo(status);
     return (status == 0 ? out : err).toString();
@@ -104,10 +102,6 @@ class FolderBackupTest {
 
   private void syncFs() {
     FrangipaniNode.get(nodes.system(0)).client().await(fs -> fs.sync());
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   private static byte[] bytes(int count) {

@@ -9,9 +9,11 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.kryo.KryoTables;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** docs/internals/add-a-system.md gives the numbers 860 to 939 to a user's system. */
+@Tag("structure")
 class FreeNumbersTest {
   record Hello(int number) implements KryoMessage {}
 

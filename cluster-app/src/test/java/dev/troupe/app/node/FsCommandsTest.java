@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.frangipani.Copy;
 import dev.troupe.app.frangipani.FileTrees;
 import dev.troupe.app.frangipani.FsConnection;
@@ -25,6 +25,7 @@ import dev.troupe.frangipani.NameBytes;
 import dev.troupe.frangipani.SpecialCalls;
 import dev.troupe.frangipani.WorkstationStatus;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
+import dev.troupe.testing.Await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,6 +55,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code troupe fs} on two nodes in this JVM. The masters are pinned to the one without the role.
  */
 @Tag("slow")
+@Tag("frangipani")
+@Tag("cluster")
 class FsCommandsTest {
   @TempDir static Path data;
   private static NodesInThisJvm nodes;
@@ -91,11 +94,7 @@ class FsCommandsTest {
                 Stream.of(line.split(" ")).map(word -> word.replace("~", here.toString())),
                 Stream.of("--data=" + data))
             .toArray(String[]::new);
-    assertThat(
-            TroupeCommand.commandLine()
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute(words))
+    assertThat(MainInThisJvm.run(new PrintWriter(out, true), new PrintWriter(err, true), words))
         .as("%s: %s%s", line, out, err)
         .isEqualTo(status);
     return (status == 0 ? out : err).toString();
@@ -269,7 +268,7 @@ class FsCommandsTest {
   @Test
   void theOnlyPetalServerShowsItsPortAndIsNotRemoved() {
     troupe(0, "fs mkdir /precious");
-    NodesInThisJvm.await(() -> second().services().at("/frangipani/usedBytes").asLong() > 0);
+    Await.until(() -> second().services().at("/frangipani/usedBytes").asLong() > 0);
     assertThat(troupe(1, "members remove n2")).contains("n2 is not removed", "without voters");
     assertThat(Ports.isFree(Place.LOOPBACK, second().ports().get(NodePort.SFTP))).isFalse();
   }

@@ -1,9 +1,10 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.frangipani.mount.MountPoint;
 import dev.troupe.testkit.process.JavaProcess;
 import java.io.PrintWriter;
@@ -21,8 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code troupe fs mount} with the real kernel, on a node in this JVM. */
+@Tag("frangipani")
+@Tag("client")
+@Tag("cluster")
+@Tag("processes")
 class FsMountTest {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(3));
   private static final Path CHECKS = Path.of("../scripts/trials/mount").toAbsolutePath();
 
   @TempDir Path data;
@@ -102,11 +107,7 @@ class FsMountTest {
     line.addAll(List.of(words));
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said, true);
-    assertThat(
-            TroupeCommand.commandLine()
-                .setOut(out)
-                .setErr(out)
-                .execute(line.toArray(String[]::new)))
+    assertThat(MainInThisJvm.run(out, out, line.toArray(String[]::new)))
         .as("%s", said)
         .isEqualTo(status);
     return said.toString();

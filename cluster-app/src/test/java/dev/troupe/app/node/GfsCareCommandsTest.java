@@ -1,12 +1,12 @@
 package dev.troupe.app.node;
 
-import static dev.troupe.app.node.NodesInThisJvm.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.Json;
+import dev.troupe.testing.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code gfs fsck}, {@code df} and {@code balance} say and do on real nodes. */
 @Tag("slow")
+@Tag("gfs")
+@Tag("cluster")
 class GfsCareCommandsTest {
   @TempDir Path data;
   @TempDir Path here;
@@ -28,13 +30,12 @@ class GfsCareCommandsTest {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int status =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(out, true))
-            .setErr(new PrintWriter(err, true))
-            .execute(
-                Stream.concat(Stream.of(words), Stream.of("--data=" + data))
-                    .map(Object::toString)
-                    .toArray(String[]::new));
+        MainInThisJvm.run(
+            new PrintWriter(out, true),
+            new PrintWriter(err, true),
+            Stream.concat(Stream.of(words), Stream.of("--data=" + data))
+                .map(Object::toString)
+                .toArray(String[]::new));
     return new Said(status, out.toString(), err.toString());
   }
 
@@ -55,11 +56,11 @@ class GfsCareCommandsTest {
     NodesInThisJvm nodes = new NodesInThisJvm(data, 2, AllServices::start);
     try {
       nodes.remember();
-      await(() -> run("status").status() == ExitCode.OK);
+      Await.until(() -> run("status").status() == ExitCode.OK);
       Path file = Files.writeString(here.resolve("file"), "words");
       troupe(0, "gfs", "put", "--replication=2", file, "/d/whole");
       assertThat(troupe(0, "gfs", "fsck")).contains("checked 1 file with 1 chunk in /: healthy");
-      await(() -> troupe(0, "gfs", "df").matches("(?s).*total +2 +10 B .*"));
+      Await.until(() -> troupe(0, "gfs", "df").matches("(?s).*total +2 +10 B .*"));
       JsonNode df = Json.MAPPER.readTree(troupe(0, "gfs", "df", "--json"));
       assertThat(df.at("/chunkServers/1/state").asText()).isEqualTo("serving");
       assertThat(troupe(0, "gfs", "balance")).contains("balanced within 10%: moved 0 chunks");

@@ -3,7 +3,7 @@ package dev.troupe.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gfs du}, {@code set-replication}, {@code undelete} and {@code purge}, on one node. */
 @Tag("slow")
+@Tag("gfs")
+@Tag("cluster")
 class GfsNameCommandsTest {
   @TempDir static Path data;
   @TempDir static Path here;
@@ -43,10 +45,10 @@ class GfsNameCommandsTest {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int ended =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(out, true))
-            .setErr(new PrintWriter(err, true))
-            .execute(("gfs " + line + " --data=" + data).split(" "));
+        MainInThisJvm.run(
+            new PrintWriter(out, true),
+            new PrintWriter(err, true),
+            ("gfs " + line + " --data=" + data).split(" "));
     assertThat(ended).as("%s: %s%s", line, out, err).isEqualTo(status);
     return (status == 0 ? out : err).toString();
   }

@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +15,7 @@ import dev.troupe.app.ops.NodeRoutes;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.gfs.FileStatus;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -39,8 +41,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users who have only a login work with a node of {@code troupe init}. */
 @Tag("slow")
+@Tag("users")
 class LoginTest {
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration LIMIT = dilated(Duration.ofMinutes(1));
 
   @TempDir private static Path top;
   private static NodeRuntime node;
@@ -105,7 +108,7 @@ class LoginTest {
   private static void assumeSandbox() {
     Supplier<JsonNode> sandbox =
         () -> new StatusClient().ask(cluster("admin")).get(0).services().at("/mapreduce/sandbox");
-    NodesInThisJvm.await(() -> sandbox.get().isBoolean());
+    Await.until(() -> sandbox.get().isBoolean());
     assumeTrue(sandbox.get().asBoolean(), "bubblewrap does not work here");
   }
 
@@ -273,7 +276,7 @@ class LoginTest {
     add("cat", "--read gfs:/home/ann --write mapreduce,gfs:/home/cat");
     as("cat", 0, "mr streaming --background /home/ann/text /home/cat/out --mapper", "sleep 600");
     as("admin", 0, "users remove cat");
-    NodesInThisJvm.await(() -> as("admin", 0, "mr list").contains("its user cat was removed"));
+    Await.until(() -> as("admin", 0, "mr list").contains("its user cat was removed"));
     assertThat(as("cat", 1, "mr list")).contains("refuses this login");
   }
 }

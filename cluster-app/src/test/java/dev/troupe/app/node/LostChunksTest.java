@@ -1,12 +1,12 @@
 package dev.troupe.app.node;
 
-import static dev.troupe.app.node.NodesInThisJvm.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What users and monitors see of a file whose only replica is gone. */
 @Tag("slow")
+@Tag("gfs")
+@Tag("cluster")
 class LostChunksTest {
   @TempDir Path data;
   @TempDir Path here;
@@ -31,13 +33,12 @@ class LostChunksTest {
   private Said run(Object... words) {
     StringWriter text = new StringWriter();
     int status =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(text, true))
-            .setErr(new PrintWriter(text, true))
-            .execute(
-                Stream.concat(Stream.of(words), Stream.of("--data=" + data))
-                    .map(Object::toString)
-                    .toArray(String[]::new));
+        MainInThisJvm.run(
+            new PrintWriter(text, true),
+            new PrintWriter(text, true),
+            Stream.concat(Stream.of(words), Stream.of("--data=" + data))
+                .map(Object::toString)
+                .toArray(String[]::new));
     return new Said(status, text.toString());
   }
 
@@ -72,7 +73,7 @@ class LostChunksTest {
     NodesInThisJvm nodes = new NodesInThisJvm(data, 2, AllServices::start);
     try {
       nodes.remember();
-      await(() -> run("status").status() == ExitCode.OK);
+      Await.until(() -> run("status").status() == ExitCode.OK);
       Path file = Files.writeString(here.resolve("file"), "words");
       troupe(0, "gfs", "put", "--replication=2", file, "/kept");
       troupe(0, "gfs", "put", "--replication=1", file, "/gone");
@@ -87,16 +88,18 @@ class LostChunksTest {
       // Emptied first: the chunkserver has the file open, and could still read it.
       Files.delete(Files.write(replica, new byte[0]));
 
-      await(() -> nodes.places().stream().allMatch(place -> health(place, "/health/gfs") == 503));
-      await(() -> run("status").text().contains("degraded: 1 chunk is lost (/gone)"));
+      Await.until(
+          () -> nodes.places().stream().allMatch(place -> health(place, "/health/gfs") == 503));
+      Await.until(() -> run("status").text().contains("degraded: 1 chunk is lost (/gone)"));
       troupe(ExitCode.DEGRADED, "status");
       assertThat(troupe(ExitCode.FAILED, "gfs", "get", "/gone", here.resolve("copy")))
           .contains("/gone: chunk 0 is lost", "last on " + holder);
       troupe(0, "gfs", "get", "/kept", here.resolve("copy"));
 
       troupe(0, "gfs", "rm", "/gone");
-      await(() -> run("status").status() == ExitCode.OK);
-      await(() -> nodes.places().stream().allMatch(place -> health(place, "/health/gfs") == 200));
+      Await.until(() -> run("status").status() == ExitCode.OK);
+      Await.until(
+          () -> nodes.places().stream().allMatch(place -> health(place, "/health/gfs") == 200));
     } finally {
       nodes.stop();
     }

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 @Tag("slow")
+@Tag("node")
+@Tag("cluster")
 class NodeRuntimeTest {
 
   @TempDir Path folder;

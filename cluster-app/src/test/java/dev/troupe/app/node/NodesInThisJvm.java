@@ -1,7 +1,10 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.LocalCluster;
@@ -10,7 +13,7 @@ import dev.troupe.app.ops.NodeLauncher;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,7 +29,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
@@ -39,7 +41,11 @@ import scala.Option;
 /** Nodes of a cluster without processes of their own, so that a test can reach into them. */
 public final class NodesInThisJvm {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
+
+  /** Filling 64 MiB with random bytes is much of a node's start. */
+  private static final Config SMALL_RESERVE =
+      ConfigFactory.parseString("troupe.journal.reserve-bytes = 4 MiB");
 
   private final SortedMap<Integer, NodeRuntime> nodes = new TreeMap<>();
   private final SortedMap<Integer, CompletableFuture<Void>> lives = new TreeMap<>();
@@ -53,7 +59,7 @@ public final class NodesInThisJvm {
     for (int node = 0; node < count; node++) {
       start(node);
     }
-    await(
+    Await.until(
         () -> {
           lives.values().forEach(life -> life.getNow(null)); // throws what has ended a start
           return cluster.view().nodes().stream().allMatch(NodeView::ready);
@@ -106,7 +112,7 @@ public final class NodesInThisJvm {
   }
 
   void begin(int index, Place place) {
-    var config = NodeConfig.load(place.configFile());
+    var config = SMALL_RESERVE.withFallback(NodeConfig.load(place.configFile()));
     NodeRuntime node =
         new NodeRuntime(config, NodeSettings.of(config), factory, () -> said.add(place.name()));
     nodes.put(index, node);
@@ -122,7 +128,7 @@ public final class NodesInThisJvm {
     NodeConfigWriter.write(larger, place);
     Files.writeString(place.configFile(), "\ntroupe.node.joins = on\n", StandardOpenOption.APPEND);
     begin(file.nodes(), place);
-    await(() -> said.contains(place.name()));
+    Await.until(() -> said.contains(place.name()));
     return place;
   }
 
@@ -174,13 +180,7 @@ public final class NodesInThisJvm {
 
   /** The node that leads the store, as soon as one does. */
   int leader() {
-    int[] leader = new int[1];
-    await(
-        () -> {
-          leader[0] = anyLeader().orElse(-1);
-          return leader[0] >= 0;
-        });
-    return leader[0];
+    return Await.value("a leader", LIMIT, this::anyLeader, OptionalInt::isPresent).getAsInt();
   }
 
   /** The same, if one does just now. */
@@ -206,7 +206,7 @@ public final class NodesInThisJvm {
    */
   private void awaitMember(int by, int node) {
     var address = Cluster.get(system(node)).selfMember().uniqueAddress();
-    await(
+    Await.until(
         () -> {
           for (Member member : Cluster.get(system(by)).state().getMembers()) {
             if (member.uniqueAddress().equals(address) && member.status() == MemberStatus.up()) {
@@ -228,7 +228,7 @@ public final class NodesInThisJvm {
 
   /** Waits until a node is ready in its so-manyth ActorSystem. */
   void awaitReady(int node, int generation) {
-    await(() -> generation(node) == generation && view(node).ready());
+    Await.until(() -> generation(node) == generation && view(node).ready());
   }
 
   int generation(int node) {
@@ -237,9 +237,5 @@ public final class NodesInThisJvm {
 
   private NodeView view(int node) {
     return cluster.view().nodes().get(node);
-  }
-
-  static void await(BooleanSupplier condition) {
-    assertThat(Waits.until(LIMIT, Duration.ofMillis(100), condition)).isTrue();
   }
 }

@@ -1,17 +1,17 @@
 package dev.troupe.app.node;
 
-import static dev.troupe.app.node.NodesInThisJvm.await;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.LocalHttp;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.Place;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes without a vote beside running voters, as their operator sees them. */
 @Tag("slow")
+@Tag("node")
+@Tag("cluster")
 class NonVotersTest {
   private static final String WITH_FILES = "troupe.node.roles = [store, gfs]\n";
 
@@ -69,10 +71,8 @@ class NonVotersTest {
     words.add("--data=" + data);
     StringWriter text = new StringWriter();
     int status =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(text, true))
-            .setErr(new PrintWriter(text, true))
-            .execute(words.toArray(String[]::new));
+        MainInThisJvm.run(
+            new PrintWriter(text, true), new PrintWriter(text, true), words.toArray(String[]::new));
     return new Said(status, text.toString());
   }
 
@@ -84,7 +84,7 @@ class NonVotersTest {
 
   private void awaitWell(int count) {
     try {
-      await(
+      Await.until(
           () -> {
             Said said = run("status --json");
             return said.status() == 0 && said.text().split("\"reachable\"", -1).length == count + 1;
@@ -136,8 +136,8 @@ class NonVotersTest {
     nodes.stop(4);
     nodes.stop(0);
     nodes.start(0);
-    await(() -> status(0, "/cluster/self").asText().equals("Up"));
-    await(() -> status(0, "/cluster/members").size() == 4 && nodes.anyLeader().isPresent());
+    Await.until(() -> status(0, "/cluster/self").asText().equals("Up"));
+    Await.until(() -> status(0, "/cluster/members").size() == 4 && nodes.anyLeader().isPresent());
     assertThat(troupe(3, "status")).containsPattern("w2 .* unreachable");
     JsonNode members = Json.MAPPER.readTree(troupe(0, "members --json"));
     assertThat(members.path("nonVoters").fieldNames()).toIterable().containsExactly("w1", "w2");
@@ -145,7 +145,7 @@ class NonVotersTest {
 
     assertThat(troupe(0, "members remove w2")).contains("may be switched off");
     assertThat(troupe(0, "members remove w1")).contains("may be switched off");
-    await(() -> status(3, "/services/cluster/problem").asText().contains("w1 was removed"));
+    Await.until(() -> status(3, "/services/cluster/problem").asText().contains("w1 was removed"));
     awaitWell(3);
     assertWhole(original);
 
@@ -200,7 +200,7 @@ class NonVotersTest {
     Files.writeString(
         n2.configFile(), "troupe.node { joins = on, members.n2.roles = [gfs] }\n", APPEND);
     nodes.begin(1, n2);
-    await(() -> status(n2, "/ready").asBoolean());
+    Await.until(() -> status(n2, "/ready").asBoolean());
 
     assertThat(troupe(1, "members add n7 127.0.0.1:" + n2.cluster())).contains("is n2, not n7");
     assertThat(troupe(0, "members add n2 127.0.0.1:" + n2.cluster())).contains("without a vote");
@@ -215,8 +215,8 @@ class NonVotersTest {
     startVoters(1, 0, "troupe.node.roles = [store]", "");
     String nobody = "127.0.0.1:" + Place.of(data, basePort, 2).cluster();
     troupe(1, "members add n2 --timeout=1", nobody);
-    await(() -> status(0, "/groups/0/learners").has("n2"));
-    await(() -> !status(0, "/groups/0/learners").has("n2"));
+    Await.until(() -> status(0, "/groups/0/learners").has("n2"));
+    Await.until(() -> !status(0, "/groups/0/learners").has("n2"));
     troupe(0, "status");
 
     Place n2 = nodes.join();

@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Three real nodes with the store alone come to be in one Pekko cluster, whatever happened. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Tag("node")
+@Tag("cluster")
 class OneClusterTest {
 
   @TempDir Path folder;
@@ -88,7 +91,7 @@ class OneClusterTest {
 
   /** Each of them sees all of them up, and nobody else up. */
   private void awaitOne(int... which) {
-    NodesInThisJvm.await(
+    Await.until(
         () -> {
           Set<Object> views = new HashSet<>();
           Set<Object> selves = new HashSet<>();

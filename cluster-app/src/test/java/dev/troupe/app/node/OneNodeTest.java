@@ -3,11 +3,12 @@ package dev.troupe.app.node;
 import static dev.troupe.app.kv.StoreConnection.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.ops.Place;
 import dev.troupe.raft.kv.BackupFile;
+import dev.troupe.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +41,8 @@ import redis.clients.jedis.Jedis;
 
 /** One node in this JVM, with a password, and with each limit of time as long as can be written. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("node")
+@Tag("cluster")
 class OneNodeTest {
 
   private static final String NEVER =
@@ -78,11 +82,7 @@ class OneNodeTest {
   private static String troupe(int status, String command, Path file, String which) {
     StringWriter said = new StringWriter();
     PrintWriter both = new PrintWriter(said, true);
-    int ended =
-        TroupeCommand.commandLine()
-            .setOut(both)
-            .setErr(both)
-            .execute(command, file.toString(), which, "--timeout=60");
+    int ended = MainInThisJvm.run(both, both, command, file.toString(), which, "--timeout=60");
     assertThat(ended).as("%s", said).isEqualTo(status);
     return said.toString();
   }
@@ -222,7 +222,7 @@ class OneNodeTest {
           .classicSystem()
           .actorSelection("/system/" + part)
           .tell(PoisonPill.getInstance(), null);
-      NodesInThisJvm.await(() -> ask("GET", "/health").body().contains(part));
+      Await.until(() -> ask("GET", "/health").body().contains(part));
       assertThat(ask("GET", "/health").statusCode()).isEqualTo(503);
     }
   }

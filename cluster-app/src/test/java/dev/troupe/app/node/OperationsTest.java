@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,8 +8,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.aurora.AuroraMeters;
-import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.craq.CraqMeters;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
@@ -22,6 +23,7 @@ import dev.troupe.aurora.volume.VolumeCounters;
 import dev.troupe.aurora.volume.VolumeStatus;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.testing.Await;
 import dev.troupe.tx.HostedCoordinator;
 import dev.troupe.vmft.GuestSpec;
 import dev.troupe.vmft.GuestStatus;
@@ -57,9 +59,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three nodes with the real store in this JVM, as operators see and change them. */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("raft")
+@Tag("node")
+@Tag("cluster")
 class OperationsTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
   /** One line of Prometheus' text format, 0.0.4: name, labels, value. */
   private static final Pattern SAMPLE =
@@ -151,24 +156,24 @@ class OperationsTest {
     assertThat(get(0).headers().firstValue("content-type").orElseThrow())
         .startsWith("text/plain; version=0.0.4");
     int first = nodes.leader();
-    NodesInThisJvm.await(() -> won(first) >= 1);
+    Await.until(() -> won(first) >= 1);
     assertThat(metrics(first).keySet())
         .contains("jvm_threads_live_threads", "jvm_gc_max_data_size_bytes")
         .contains("troupe_journal_syncs_total", "troupe_journal_queue_requests")
         .anyMatch(name -> name.startsWith("jvm_memory_used_bytes{"));
 
-    NodesInThisJvm.await(() -> won(0) >= 0 && won(1) >= 0 && won(2) >= 0);
+    Await.until(() -> won(0) >= 0 && won(1) >= 0 && won(2) >= 0);
     double[] counts = {won(0), won(1), won(2)};
     Instant asked = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     // Chosen after the counting, since a transfer to a node that has won meanwhile elects nobody.
     int second = (nodes.leader() + 1) % 3;
     double before = counts[second];
     succeeds("members", "transfer", "n" + (second + 1));
-    NodesInThisJvm.await(() -> won(second) > before);
+    Await.until(() -> won(second) > before);
     String role = "group=\"kv\",member=\"%s\",role=\"leader\"";
-    NodesInThisJvm.await(() -> ofLeader(leader -> metric(leader, "troupe_raft_role", role)) == 1);
-    NodesInThisJvm.await(() -> metric(second, "troupe_raft_role_changes_total", role) >= 1);
-    NodesInThisJvm.await(() -> leadsSince().filter(time -> !time.isBefore(asked)).isPresent());
+    Await.until(() -> ofLeader(leader -> metric(leader, "troupe_raft_role", role)) == 1);
+    Await.until(() -> metric(second, "troupe_raft_role_changes_total", role) >= 1);
+    Await.until(() -> leadsSince().filter(time -> !time.isBefore(asked)).isPresent());
   }
 
   /** A counter that appears with its first step hides it from whoever looks at the increase. */
@@ -212,10 +217,8 @@ class OperationsTest {
     List<String> line = new ArrayList<>(List.of(words));
     line.addAll(List.of("--data", folder.toString()));
     int status =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(out, true))
-            .setErr(new PrintWriter(err, true))
-            .execute(line.toArray(String[]::new));
+        MainInThisJvm.run(
+            new PrintWriter(out, true), new PrintWriter(err, true), line.toArray(String[]::new));
     return new Said(status, out.toString(), err.toString());
   }
 
@@ -230,7 +233,7 @@ class OperationsTest {
   void theManualListsEveryMeter() throws Exception {
     MetricsPage page = new MetricsPage();
     // Only a leader shows all meters, and only when its member answers in time.
-    NodesInThisJvm.await(
+    Await.until(
         () -> {
           nodes.anyLeader().ifPresent(leader -> page.add(scrape(nodes.places().get(leader))));
           return page.has("troupe_raft_follower_lag_entries");
@@ -310,16 +313,16 @@ class OperationsTest {
   @Test
   @Order(2)
   void aNodeIsAddedMadeLeaderAndRemovedFromTheCommandLine() throws Exception {
-    NodesInThisJvm.await(() -> troupe("members").out().matches("(?s).*n1 +voter.*n3 +voter.*"));
+    Await.until(() -> troupe("members").out().matches("(?s).*n1 +voter.*n3 +voter.*"));
     Place n4 = nodes.join();
     Said added = succeeds("members", "add", n4.name(), "127.0.0.1:" + n4.cluster());
     assertThat(added.out()).containsPattern("n4 +voter").containsPattern("n1 +voter");
 
     succeeds("members", "transfer", n4.name());
     Pattern won = Pattern.compile("troupe_raft_elections_won_total\\{group=\"kv\".*} [1-9]");
-    NodesInThisJvm.await(() -> won.matcher(scrape(n4)).find());
+    Await.until(() -> won.matcher(scrape(n4)).find());
     // A busy machine's node may not answer the first time.
-    NodesInThisJvm.await(() -> troupe("status").status() == 0);
+    Await.until(() -> troupe("status").status() == 0);
 
     Said refused = troupe("members", "transfer", "n9");
     assertThat(refused.status()).isEqualTo(1);
@@ -330,11 +333,11 @@ class OperationsTest {
     assertThat(left.path("voters").fieldNames()).toIterable().containsExactly("n1", "n2", "n3");
     whoWasRemovedSaysSo(n4);
     nodes.stop(3);
-    NodesInThisJvm.await(() -> troupe("members").status() == 0 && nodes.anyLeader().isPresent());
+    Await.until(() -> troupe("members").status() == 0 && nodes.anyLeader().isPresent());
   }
 
   private void whoWasRemovedSaysSo(Place n4) throws Exception {
-    NodesInThisJvm.await(() -> troupe("status").out().matches("(?s).*n4 +store +removed from .*"));
+    Await.until(() -> troupe("status").out().matches("(?s).*n4 +store +removed from .*"));
     assertThat(troupe("status").status()).isEqualTo(ExitCode.DEGRADED);
     HttpResponse<String> health = get(n4, "/health");
     assertThat(health.statusCode()).isEqualTo(503);
@@ -377,7 +380,7 @@ class OperationsTest {
     nodes.stop(away);
     write(leader, 50);
     // Whoever leads: on a busy machine it may be another one by now.
-    NodesInThisJvm.await(() -> ofLeader(now -> lag(now, away)) >= 50);
-    NodesInThisJvm.await(() -> ofLeader(now -> lag(now, now == stays ? leader : stays)) == 0);
+    Await.until(() -> ofLeader(now -> lag(now, away)) >= 50);
+    Await.until(() -> ofLeader(now -> lag(now, now == stays ? leader : stays)) == 0);
   }
 }

@@ -4,7 +4,7 @@ import static dev.troupe.app.node.HeldJob.MARKUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.BuildInfo;
 import dev.troupe.app.ops.Place;
 import dev.troupe.craq.CraqNode;
@@ -12,6 +12,7 @@ import dev.troupe.craq.Key;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.testing.Await;
 import dev.troupe.vmft.GuestSpec;
 import dev.troupe.vmft.Guests;
 import dev.troupe.vmft.VmNode;
@@ -40,6 +41,10 @@ import org.junit.jupiter.api.io.TempDir;
  * also checked at a phone's width. The screenshots are left in {@code target/page}.
  */
 @Tag("slow")
+@Tag("node")
+@Tag("client")
+@Tag("cluster")
+@Tag("processes")
 class PageInBrowserTest {
 
   private static final String SETTINGS =
@@ -231,7 +236,7 @@ class PageInBrowserTest {
     Path gate = folder.resolve("gate");
     browser.open(submit(gate.toString(), "/held"));
     browser.awaitElement(".track .backup");
-    NodesInThisJvm.await(() -> browser.count(".track .running") == 2);
+    Await.until(() -> browser.count(".track .running") == 2);
     browser.awaitText("mapping", "0 of 1");
     check("running");
     browser.eval("getSelection().selectAllChildren(document.querySelector('h1'))");
@@ -276,7 +281,7 @@ class PageInBrowserTest {
       "-Djob.reducers=1",
       "--data=" + folder
     };
-    int status = TroupeCommand.commandLine().setOut(both).setErr(both).execute(words);
+    int status = MainInThisJvm.run(both, both, words);
     assertThat(status).as("%s", said).isZero();
     Matcher address = Pattern.compile("http://\\S+").matcher(said.toString());
     assertThat(address.find()).as("%s", said).isTrue();

@@ -6,6 +6,7 @@ import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftNotice;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.testing.Await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -87,7 +88,7 @@ class RaftWatcherTest {
       publish(system, role(RoleName.CANDIDATE, 1, null)); // at which it fails
       publish(system, role(RoleName.LEADER, 1, "n1"));
       publish(system, role(RoleName.LEADER, 1, "n1"));
-      NodesInThisJvm.await(() -> asked.get() == 4);
+      Await.until(() -> asked.get() == 4);
     } finally {
       system.terminate();
       system.getWhenTerminated().toCompletableFuture().get(30, TimeUnit.SECONDS);

@@ -1,15 +1,15 @@
 package dev.troupe.app.node;
 
-import static dev.troupe.app.node.NodesInThisJvm.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.LocalHttp;
 import dev.troupe.app.ops.MembersClient;
 import dev.troupe.app.ops.Place;
 import dev.troupe.raft.Raft;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes with files of one, two and three replicas leave one after the other. */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("node")
+@Tag("cluster")
 class RemovalTest {
   private static final Duration LIMIT = MembersClient.MOST_LIMIT;
 
@@ -71,10 +73,8 @@ class RemovalTest {
     words.add("--data=" + data);
     StringWriter text = new StringWriter();
     int status =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(text, true))
-            .setErr(new PrintWriter(text, true))
-            .execute(words.toArray(String[]::new));
+        MainInThisJvm.run(
+            new PrintWriter(text, true), new PrintWriter(text, true), words.toArray(String[]::new));
     return new Said(status, text.toString());
   }
 
@@ -85,7 +85,7 @@ class RemovalTest {
   }
 
   private static void awaitWell() {
-    await(() -> run("status").status() == 0);
+    Await.until(() -> run("status").status() == 0);
   }
 
   private static JsonNode status(int node, String pointer) {
@@ -112,13 +112,13 @@ class RemovalTest {
   void aDeadNodeWithTheOnlyCopiesIsNotRemovedNorALiveOneThatTheMajorityNeeds() throws Exception {
     assertThat(troupe(0, "gfs locations /r1")).contains("n3");
     nodes.stop(2);
-    await(() -> run("members").text().contains("AWAY: n3") && nodes.anyLeader().isPresent());
+    Await.until(() -> run("members").text().contains("AWAY: n3") && nodes.anyLeader().isPresent());
     assertThat(troupe(1, "members remove n3 --timeout=10")).contains("n3 is not removed", "/r1");
     assertThat(troupe(3, "members remove n2 --timeout=2")).contains("no majority while n3");
     nodes.start(2);
     awaitWell();
     troupe(0, "members remove n3 --cancel");
-    await(() -> partitionsOf("n3") == 16);
+    Await.until(() -> partitionsOf("n3") == 16);
     assertAllFilesAreWhole();
   }
 
@@ -128,8 +128,8 @@ class RemovalTest {
     Place n4 = nodes.join();
     troupe(0, "members add n4 127.0.0.1:" + n4.cluster());
     awaitWell();
-    await(() -> partitionsOf("n4") > 0);
-    await(
+    Await.until(() -> partitionsOf("n4") > 0);
+    Await.until(
         () ->
             new MembersClient()
                 .ask(nodes.places().get(0), MembersClient.retire("n3"), LIMIT)
@@ -140,10 +140,10 @@ class RemovalTest {
     String next = status(0, "/services/masters/active").asText().equals("n1") ? "n2" : "n1";
     long term = status(0, "/services/masters/term").asLong();
     Raft.get(nodes.system(0)).transferLeadership(MasterGroup.NAME, Optional.of(next), LIMIT);
-    await(() -> status(0, "/services/masters/term").asLong() > term);
+    Await.until(() -> status(0, "/services/masters/term").asLong() > term);
 
     // Nobody asks again: the next masters know from their journal.
-    await(() -> partitionsOf("n3") == 0);
+    Await.until(() -> partitionsOf("n3") == 0);
     troupe(0, "gfs put", original, "/later");
     assertThat(troupe(0, "gfs locations /later")).doesNotContain("n3");
   }

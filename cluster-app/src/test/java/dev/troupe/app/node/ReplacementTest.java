@@ -1,10 +1,10 @@
 package dev.troupe.app.node;
 
-import static dev.troupe.app.node.NodesInThisJvm.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Place;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** A voter dies, shows on the page and is replaced; then another one gets a new disk. */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("node")
+@Tag("client")
+@Tag("cluster")
+@Tag("processes")
 class ReplacementTest {
   @TempDir static Path data;
   @TempDir static Path here;
@@ -32,7 +36,7 @@ class ReplacementTest {
     nodes.remember();
     troupe(0, "gfs put " + Files.writeString(here.resolve("file"), "kept") + " /file");
     nodes.stop(0);
-    await(() -> nodes.anyLeader().isPresent());
+    Await.until(() -> nodes.anyLeader().isPresent());
   }
 
   @AfterAll

@@ -8,6 +8,7 @@ import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.Ports;
+import dev.troupe.testing.Await;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.URI;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Two nodes that play the store, and one that does not. */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("node")
+@Tag("cluster")
 class RolesTest {
 
   @TempDir Path folder;
@@ -36,7 +39,7 @@ class RolesTest {
         folder.resolve(NodeConfigWriter.COMMON_FILE), "troupe.node.members.n3.roles = [gfs]");
     nodes = new NodesInThisJvm(folder, 3, AllServices::start);
     nodes.remember();
-    NodesInThisJvm.await(() -> status() == ExitCode.OK);
+    Await.until(() -> status() == ExitCode.OK);
     JsonNode third = json(2);
     assertThat(third.path("ready").asBoolean()).isTrue();
     assertThat(third.path("groups")).isEmpty();

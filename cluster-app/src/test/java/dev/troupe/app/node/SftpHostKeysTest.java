@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The SFTP ports of a cluster get the same host keys. */
 @Tag("slow")
 @Timeout(300)
+@Tag("frangipani")
+@Tag("cluster")
 class SftpHostKeysTest {
   @TempDir Path data;
 
@@ -57,7 +60,7 @@ class SftpHostKeysTest {
       }
       nodes.stop(masters);
       Place last = places.get((masters + 2) % 3);
-      NodesInThisJvm.await(() -> !List.of("", home.name()).contains(masters(last)));
+      Await.until(() -> !List.of("", home.name()).contains(masters(last)));
       try (Socket three = connect(last)) {
         assertThat(publicKeys(last, three)).isEqualTo(keys);
       }

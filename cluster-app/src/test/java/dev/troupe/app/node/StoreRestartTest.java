@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,9 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(1)
 @Tag("slow")
+@Tag("store")
+@Tag("cluster")
 class StoreRestartTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
   private static final int KEYS = 200;
 
   @TempDir Path folder;

@@ -1,10 +1,13 @@
 package dev.troupe.app.node;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store as another program starts it. */
+@Tag("store")
+@Tag("cluster")
 class StoreServicesTest {
 
   @Test

@@ -17,8 +17,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("store")
 class StoreSlotsTest {
   private final SortedMap<String, String> voters = new TreeMap<>();
   private final Map<String, Long> alive = new HashMap<>();

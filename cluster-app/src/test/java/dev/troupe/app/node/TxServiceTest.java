@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.Place;
 import dev.troupe.net.LaneSettings;
+import dev.troupe.testing.Await;
 import dev.troupe.tx.Resource;
 import dev.troupe.tx.Site;
 import dev.troupe.tx.TxApplication;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The role {@code tx} on nodes, with applications that have no journal and no port. */
 @Timeout(300)
 @Tag("slow")
+@Tag("tx")
+@Tag("cluster")
 class TxServiceTest {
   @TempDir Path folder;
 
@@ -54,17 +57,17 @@ class TxServiceTest {
     nodes.stop(nodes.places().stream().map(Place::name).toList().indexOf(before));
     Till other = new Till();
     TxId later = sell("shop-2", other);
-    NodesInThisJvm.await(() -> other.committed.contains(later));
+    Await.until(() -> other.committed.contains(later));
     assertThat(inDoubt()).contains(decided.toString(), "till_shop-1");
 
     first.commits = true;
     TxId undecided = new TxId(1, 1, 1);
     first.prepared.add(undecided);
     connect("shop-1").resource("till", first);
-    NodesInThisJvm.await(first.prepared::isEmpty);
+    Await.until(first.prepared::isEmpty);
     assertThat(first.committed).containsExactly(decided);
     assertThat(other.committed).containsExactly(later);
-    NodesInThisJvm.await(() -> inDoubt().contains("no transaction is in doubt"));
+    Await.until(() -> inDoubt().contains("no transaction is in doubt"));
   }
 
   @Test
@@ -77,7 +80,7 @@ class TxServiceTest {
         """);
     Till till = new Till();
     TxId id = sell("shop", till);
-    NodesInThisJvm.await(() -> till.committed.contains(id));
+    Await.until(() -> till.committed.contains(id));
     assertThat(tx(nodes.places().get(1), "coordinator")).isEqualTo("n1");
   }
 

@@ -1,6 +1,5 @@
 package dev.troupe.app.node;
 
-import static dev.troupe.app.node.NodesInThisJvm.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.users.Credential;
 import dev.troupe.net.users.Users;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The list of users on running nodes. */
 @Tag("slow")
 @Timeout(300)
+@Tag("users")
+@Tag("cluster")
 class UsersNodeTest {
   @TempDir Path data;
   private NodesInThisJvm nodes;
@@ -149,7 +151,7 @@ class UsersNodeTest {
     Path upgraded = nodes.places().get(1).data().resolve("users.new-journal");
     Files.delete(upgraded);
     nodes.start(1);
-    await(() -> users(1).byToken(ann.secret()).isPresent());
+    Await.until(() -> users(1).byToken(ann.secret()).isPresent());
     assertThat(upgraded).as("the mark beside an existing journal").doesNotExist();
     nodes.stop(1);
     lose(0, "journal", "snapshots");
@@ -167,7 +169,7 @@ class UsersNodeTest {
     wipe(2);
     nodes.start(2);
     awaitClosed(2, ann);
-    await(() -> group(2).path("ready").asBoolean());
+    Await.until(() -> group(2).path("ready").asBoolean());
 
     Place added = nodes.join();
     awaitClosed(3, ann);
@@ -177,9 +179,9 @@ class UsersNodeTest {
         "add",
         "n4",
         "127.0.0.1:" + Commands.get(added, "/status").at("/ports/cluster"));
-    await(() -> group(1).path("voters").has("n4"));
+    Await.until(() -> group(1).path("voters").has("n4"));
     troupe.run(0, "members", "remove", "n1");
-    await(() -> !group(1).path("voters").has("n1"));
+    Await.until(() -> !group(1).path("voters").has("n1"));
     nodes.stop(0);
     assertThat(users(3).byToken(secret("add bob --admin").secret())).isPresent();
   }
@@ -193,7 +195,7 @@ class UsersNodeTest {
     wipe(1);
     wipe(2);
     List.of(0, 1, 2).forEach(nodes::start);
-    await(() -> group(1).has("ready") && group(2).has("ready"));
+    Await.until(() -> group(1).has("ready") && group(2).has("ready"));
     assertThat(users(1).areKnown()).isFalse();
 
     nodes.stop(0);
@@ -234,13 +236,13 @@ class UsersNodeTest {
     nodes.stop(2);
     wipe(2);
     nodes.start(2);
-    await(() -> users(2).areKnown());
+    Await.until(() -> users(2).areKnown());
     assertThat(users(2).byToken(first.secret())).isEmpty();
   }
 
   /** Waits until the node knows the user, and checks that it is never open meanwhile. */
   private void awaitClosed(int node, Credential user) {
-    await(
+    Await.until(
         () -> {
           assertThat(users(node).areRequired()).isTrue();
           return users(node).byToken(user.secret()).isPresent();
@@ -248,7 +250,7 @@ class UsersNodeTest {
   }
 
   private JsonNode group(int node) {
-    await(() -> nodes.anySystem(node).isPresent());
+    Await.until(() -> nodes.anySystem(node).isPresent());
     return Commands.get(nodes.places().get(node), "/status").at("/services/users");
   }
 
@@ -286,11 +288,11 @@ class UsersNodeTest {
     assertThat(troupe.run(3, "users", "add", "eve", "--admin")).contains("nothing was changed");
     nodes.start(2);
     assertThat(users(2).areRequired()).isTrue();
-    await(() -> users(2).areKnown() && users(2).byToken(ann.secret()).isEmpty());
+    Await.until(() -> users(2).areKnown() && users(2).byToken(ann.secret()).isEmpty());
   }
 
   private Users users(int node) {
-    await(() -> nodes.anySystem(node).isPresent());
+    Await.until(() -> nodes.anySystem(node).isPresent());
     return Users.get(nodes.system(node));
   }
 

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The role {@code vm} on nodes, and {@code troupe vm}. */
 @Timeout(300)
+@Tag("vm")
+@Tag("cluster")
 class VmServiceTest {
   private static final String PATIENT = "troupe.vm { failure-timeout = 5s, call-timeout = 60s }\n";
 

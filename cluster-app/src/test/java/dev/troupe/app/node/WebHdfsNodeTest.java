@@ -27,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which nodes open their WebHDFS port, and for whom. */
 @Timeout(120)
+@Tag("gfs")
+@Tag("cluster")
 class WebHdfsNodeTest {
   private static final Path PEM =
       Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.zookeeper.cli.ZkStreams;
+import dev.troupe.testing.Await;
 import dev.troupe.zookeeper.AclRules;
 import dev.troupe.zookeeper.client.ClientSettings;
 import dev.troupe.zookeeper.client.ZooKeeperClient;
@@ -41,6 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code troupe zk} on a node in this JVM, which is also the source of the imports. */
 @Timeout(180)
 @Tag("slow")
+@Tag("zookeeper")
+@Tag("cluster")
 class ZkCommandsTest {
   @TempDir static Path data;
   private static NodesInThisJvm nodes;
@@ -186,7 +189,7 @@ class ZkCommandsTest {
         CompletableFuture.supplyAsync(
             () -> troupe(0, "zk watch -R /seen --count 3", new StringWriter(), notes),
             task -> new Thread(task).start());
-    NodesInThisJvm.await(() -> notes.toString().contains("watching"));
+    Await.until(() -> notes.toString().contains("watching"));
     troupe(0, "zk create -p -e --for 1 /seen/alive");
     assertThat(watch.join().lines())
         .containsExactly("NodeCreated /seen", "NodeCreated /seen/alive", "NodeDeleted /seen/alive");
@@ -234,7 +237,7 @@ class ZkCommandsTest {
 
   @Test
   void aLongListAndALongValueAreReadImportedWithWarningsAndRemoved() throws IOException {
-    NodesInThisJvm.await(
+    Await.until(
         () ->
             new StatusClient()
                 .ask(nodes.places())

@@ -29,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
  * because Netty settles once for a JVM whether it checks that name.
  */
 @Tag("slow")
+@Tag("zookeeper")
+@Tag("cluster")
+@Tag("processes")
 class ZkTlsCommandsTest {
   private static final Path PEM =
       Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();

@@ -1,13 +1,13 @@
 package dev.troupe.app.node;
 
-import static dev.troupe.app.node.NodesInThisJvm.await;
 import static dev.troupe.app.node.ZooKeeperUser.status;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Place;
+import dev.troupe.testing.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One tree lives through what operators and accidents do to a cluster. */
 @Tag("slow")
+@Tag("zookeeper")
+@Tag("cluster")
 class ZooKeeperGroupTest {
   private static final String ROLES = "troupe.node.roles = [store, zookeeper]\n";
   private static final String NOT_SERVING = "not currently serving";
@@ -60,7 +62,7 @@ class ZooKeeperGroupTest {
 
   /** A member without a leader ends its connections, and a busy machine may take the leader. */
   private static void acrossElections(Step step) {
-    await(
+    Await.until(
         () -> {
           try {
             step.run();
@@ -98,7 +100,7 @@ class ZooKeeperGroupTest {
             .toArray(String[]::new);
     StringWriter said = new StringWriter();
     PrintWriter both = new PrintWriter(said, true);
-    int status = TroupeCommand.commandLine().setOut(both).setErr(both).execute(line);
+    int status = MainInThisJvm.run(both, both, line);
     assertThat(status).as(said.toString()).isZero();
   }
 
@@ -116,7 +118,7 @@ class ZooKeeperGroupTest {
     assertKept(node(1));
 
     members("remove", "n1");
-    await(() -> voters(n3).equals(Set.of("n2", "n3")));
+    Await.until(() -> voters(n3).equals(Set.of("n2", "n3")));
     nodes.stop(0);
     assertKept(n3);
   }
@@ -158,7 +160,7 @@ class ZooKeeperGroupTest {
     nodes.stop(0);
     NodesInThisJvm.configure(folder, ROLES + "troupe.node.members.n1.roles = [store]");
     nodes.start(0);
-    await(() -> voters(node(1)).equals(Set.of("n2", "n3")));
+    Await.until(() -> voters(node(1)).equals(Set.of("n2", "n3")));
     assertKept(node(2));
   }
 
@@ -175,7 +177,7 @@ class ZooKeeperGroupTest {
     for (Place node : nodes.places()) {
       assertKept(node);
       String voter = "/services/zookeeper/voters/" + node.name();
-      await(() -> status(node(0), voter).asText().endsWith(":" + node.cluster()));
+      Await.until(() -> status(node(0), voter).asText().endsWith(":" + node.cluster()));
     }
   }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
+import dev.troupe.testing.Await;
 import dev.troupe.zookeeper.Acl;
 import dev.troupe.zookeeper.Backup;
 import dev.troupe.zookeeper.Stat;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One node that plays ZooKeeper alone, with the default settings. */
 @Tag("slow")
+@Tag("zookeeper")
+@Tag("cluster")
 class ZooKeeperRoutesTest {
   @TempDir static Path folder;
   private static final ZooKeeperUser user = new ZooKeeperUser();
@@ -93,8 +96,7 @@ class ZooKeeperRoutesTest {
     JsonNode monitor = json(command(node, "/monitor"), 200);
     assertThat(monitor.path("cnt_fsynctime").asLong()).isPositive();
     assertThat(monitor.path("avg_fsynctime").asDouble()).isPositive();
-    NodesInThisJvm.await(
-        () -> ZooKeeperUser.status(node, "/services/zookeeper/connections").asInt() == 1);
+    Await.until(() -> ZooKeeperUser.status(node, "/services/zookeeper/connections").asInt() == 1);
     assertThat(ZooKeeperUser.status(node, "/groups")).isEmpty();
   }
 
@@ -129,13 +131,13 @@ class ZooKeeperRoutesTest {
           .asString(US_ASCII)
           .isEqualTo("HTTP/1.1 200");
     }
-    NodesInThisJvm.await(() -> emptyRestore() == 400);
+    Await.until(() -> emptyRestore() == 400);
   }
 
   @Test
   void transfersTakeTurnsAndAClientThatLeavesFreesItsTurn() throws Exception {
-    NodesInThisJvm.await(ZooKeeperRoutesTest::halfARestoreHasTheTurn);
-    NodesInThisJvm.await(() -> emptyRestore() == 400);
+    Await.until(ZooKeeperRoutesTest::halfARestoreHasTheTurn);
+    Await.until(() -> emptyRestore() == 400);
   }
 
   /** False if the second request has overtaken the first. */

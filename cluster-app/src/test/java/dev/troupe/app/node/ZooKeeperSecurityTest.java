@@ -24,10 +24,13 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with TLS that demands authentication, and ZooKeeper's own client. */
+@Tag("zookeeper")
+@Tag("cluster")
 class ZooKeeperSecurityTest {
   private static final Path PEM =
       Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();

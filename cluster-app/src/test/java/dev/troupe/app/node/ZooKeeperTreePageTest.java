@@ -34,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code /tree} and {@code /tree.json} on one node with the default settings. */
 @Tag("slow")
+@Tag("zookeeper")
+@Tag("cluster")
 class ZooKeeperTreePageTest {
   @TempDir static Path folder;
   private static final ZooKeeperUser user = new ZooKeeperUser();

@@ -1,9 +1,12 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.testing.TimeFactor.dilated;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.app.ops.LocalHttp;
 import dev.troupe.app.ops.Place;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,7 +24,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Reaches the ZooKeeper of nodes as users do: by ZooKeeper's own client, and over HTTP. */
 final class ZooKeeperUser {
-  static final Duration LIMIT = Duration.ofSeconds(60);
+  static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -35,12 +38,12 @@ final class ZooKeeperUser {
   }
 
   static int port(Place node) {
-    NodesInThisJvm.await(() -> status(node, "/ports/zookeeper").isInt());
+    Await.until(() -> status(node, "/ports/zookeeper").isInt());
     return status(node, "/ports/zookeeper").asInt();
   }
 
   static void awaitReady(Place node) {
-    NodesInThisJvm.await(() -> status(node, "/services/zookeeper/ready").asBoolean());
+    Await.until(() -> status(node, "/services/zookeeper/ready").asBoolean());
   }
 
   static String word(Place node, String word) throws Exception {

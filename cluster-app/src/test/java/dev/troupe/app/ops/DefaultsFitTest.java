@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No node warns of its default settings, whichever roles {@code --with} adds. */
 @Tag("slow")
+@Tag("processes")
 class DefaultsFitTest {
   private record Jvm(long megabytes, int processors) {}
 

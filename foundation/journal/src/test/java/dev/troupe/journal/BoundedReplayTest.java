@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A history that is larger than the heap of 256 MB, and an event handler that is slow. */
 @Order(1)
+@Tag("processes")
 class BoundedReplayTest {
   private static final int BATCH = 500;
 

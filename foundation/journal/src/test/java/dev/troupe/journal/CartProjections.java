@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -101,7 +102,7 @@ public final class CartProjections implements AutoCloseable {
 
   /** Waits for the last event of each cart; then all must be there, once and in order. */
   public void awaitAllWritten() throws Exception {
-    Eventually.until("the projections have caught up", () -> hasLastEvents(seen("cart")));
+    Await.until("the projections have caught up", () -> hasLastEvents(seen("cart")));
     assertThat(seen("cart")).isEqualTo(written);
     assertThat(seen("range_start")).containsOnlyKeys("0", "256", "512", "768");
   }

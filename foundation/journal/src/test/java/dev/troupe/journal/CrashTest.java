@@ -41,6 +41,7 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Tag("processes")
 class CrashTest {
   private static final int KILLS_OF_A_FOLDER = Integer.getInteger("crash.kills", 8);
   private static final int KILLS_OF_ACTORS = 4;

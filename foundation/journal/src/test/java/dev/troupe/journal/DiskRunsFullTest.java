@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * is chance, so {@code -Ddisk.runs=N} does it more often.
  */
 @Tag("slow")
+@Tag("processes")
+@Tag("root")
 class DiskRunsFullTest {
   private static final int EVENT_BYTES = 8_000;
 
@@ -70,8 +73,8 @@ class DiskRunsFullTest {
         assertThat(acknowledged).isGreaterThan(1000);
       }
       long most = acknowledged;
-      Eventually.until("the delete is taken", () -> deletes(store, most / 2));
-      Eventually.until("writes go on", () -> writes(store));
+      Await.until("the delete is taken", () -> deletes(store, most / 2));
+      Await.until("writes go on", () -> writes(store));
     }
     try (EventStore again = EventStore.open(settings(folder), Disk.real())) {
       long highest = TestStores.await(again.highest("a"));

@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -113,7 +114,7 @@ class DurableStateTest extends StateStoreContract {
   void manyUpdatesLeaveTheDiskAsSmallAsTheirLatestStates(@TempDir Path dir) throws Exception {
     try (TestNode node = new TestNode(dir, Disk.real(), "troupe.journal.reclaim-bytes = 1 MiB")) {
       write(node, new ConcurrentHashMap<>(), 10_000); // 40 MB
-      Eventually.until("the space is given back", () -> SpaceTest.bytesIn(dir) < 10 << 20);
+      Await.until("the space is given back", () -> SpaceTest.bytesIn(dir) < 10 << 20);
       assertThat(TroupeJournal.get(node.system).store().page(Streams.state("w0"), 1, 9999, 9))
           .satisfies(page -> assertThat(page.deleted()).isGreaterThanOrEqualTo(page.highest() - 1));
     }
@@ -127,7 +128,7 @@ class DurableStateTest extends StateStoreContract {
       await(store.upsertObject("a", 1, "kept", ""));
       await(store.upsertObject("b", 1, "to be deleted", ""));
       disk.usable = 0;
-      Eventually.until("the journal has noticed", () -> isFull(node));
+      Await.until("the journal has noticed", () -> isFull(node));
       assertThatThrownBy(() -> await(store.upsertObject("a", 2, "refused", "")))
           .isInstanceOf(JournalFullException.class);
       await(store.deleteObject("b", 2));

@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -88,7 +89,7 @@ class EveryOperationTest {
                           .handle((done, failure) -> failure == null ? id : ""))
               .toArray(CompletableFuture[]::new);
       Stream.of(batches).forEach(batch -> acknowledged.add((String) TestStores.await(batch)));
-      Eventually.until(
+      Await.until(
           what + ": it serves again",
           () -> store.highest("a").handle((found, why) -> why == null).get());
       store.abandon();

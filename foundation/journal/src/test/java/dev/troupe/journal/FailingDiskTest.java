@@ -7,6 +7,7 @@ import static dev.troupe.journal.TestStores.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ class FailingDiskTest {
       assertThatThrownBy(() -> write(store, "a", 2, "unknown"))
           .isInstanceOf(JournalUnavailableException.class)
           .hasMessageContaining("Input/output error");
-      Eventually.until("open again", () -> store.metrics().reopened() == 1);
+      Await.until("open again", () -> store.metrics().reopened() == 1);
       // The frame was written; that its sync failed left the outcome open, and reading settled it.
       assertThat(await(store.highest("a"))).isEqualTo(2);
       write(store, "a", 3, "y");
@@ -50,7 +51,7 @@ class FailingDiskTest {
     disk.failingWrites.set(1);
     assertThatThrownBy(() -> write(store, "a", 2, "half".repeat(100)))
         .isInstanceOf(JournalUnavailableException.class);
-    Eventually.until("open again", () -> store.metrics().reopened() == 1);
+    Await.until("open again", () -> store.metrics().reopened() == 1);
     assertThat(await(store.highest("a"))).isEqualTo(1);
     write(store, "a", 2, "whole");
     store.abandon();
@@ -80,7 +81,7 @@ class FailingDiskTest {
       }
       assertThat(failed).isEqualTo(20);
       disk.failingSyncs.set(0);
-      Eventually.until("open again", () -> store.metrics().state() == JournalMetrics.State.OPEN);
+      Await.until("open again", () -> store.metrics().state() == JournalMetrics.State.OPEN);
     }
   }
 
@@ -91,7 +92,7 @@ class FailingDiskTest {
       disk.failingSyncs.set(5);
       assertThatThrownBy(() -> write(store, "a", 2, "y"))
           .isInstanceOf(JournalUnavailableException.class);
-      Eventually.until("open again", () -> store.metrics().reopened() == 1);
+      Await.until("open again", () -> store.metrics().reopened() == 1);
       assertThat(disk.failingSyncs.get()).isZero();
       write(store, "a", await(store.highest("a")) + 1, "z");
     }
@@ -102,12 +103,12 @@ class FailingDiskTest {
     try (EventStore store = open()) {
       write(store, "a", 1, "x", "y");
       disk.usable = 0;
-      Eventually.until("seen to be full", () -> isRefusedAsFull(store, "b"));
+      Await.until("seen to be full", () -> isRefusedAsFull(store, "b"));
       assertThat(store.metrics().state()).isEqualTo(JournalMetrics.State.FULL);
       await(store.deleteTo("a", 1));
       assertThat(read(store, "a")).containsExactly("2=y");
       disk.usable = -1;
-      Eventually.until("room again", () -> !isRefusedAsFull(store, "c"));
+      Await.until("room again", () -> !isRefusedAsFull(store, "c"));
       assertThat(store.metrics().state()).isEqualTo(JournalMetrics.State.OPEN);
       assertThat(store.metrics().reopened()).isZero();
       write(store, "a", 3, "z");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,6 +24,8 @@ import org.rocksdb.RocksDBException;
 
 /** What differs from machine to machine: its language, its mounts, its quotas, its locks. */
 @Tag("slow")
+@Tag("processes")
+@Tag("root")
 class MachineTest {
   private static final Map<String, String> GERMAN = Map.of("LC_ALL", "C.UTF-8", "LANGUAGE", "de");
 
@@ -94,8 +97,7 @@ class MachineTest {
       TestStores.await(store.deleteTo("a", 1));
       disk.quota.set(1 << 30);
       List<Operation.Write> next = List.of(TestStores.event("a", 2, "y"));
-      Eventually.until(
-          "it writes", () -> store.write(next).handle((done, why) -> why == null).get());
+      Await.until("it writes", () -> store.write(next).handle((done, why) -> why == null).get());
       assertThat(dir.resolve("reserve")).hasSize(4 << 20);
     }
   }

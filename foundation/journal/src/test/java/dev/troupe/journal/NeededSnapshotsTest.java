@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,8 +73,7 @@ class NeededSnapshotsTest {
       Diary first = node.diary("a").add("1").deleteEvents(1);
       disk.holdSyncs = new CountDownLatch(1);
       CompletableFuture<Object> saved = first.beginSnapshot();
-      Eventually.until(
-          "it is written", () -> Folders.content(dir.resolve("snapshots")).size() == 2);
+      Await.until("it is written", () -> Folders.content(dir.resolve("snapshots")).size() == 2);
       Diary second = node.diary("a");
       node.diary("a later one").recovered();
       disk.holdSyncs.countDown();

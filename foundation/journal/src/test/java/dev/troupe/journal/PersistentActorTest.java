@@ -1,5 +1,6 @@
 package dev.troupe.journal;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The journal as persistent actors see it, and as the one who starts a node sees it. */
 class PersistentActorTest {
-  private static final Duration WAIT = Duration.ofSeconds(30);
+  private static final Duration WAIT = dilated(Duration.ofSeconds(30));
 
   @TempDir Path dir;
   private final FaultyDisk disk = new FaultyDisk();

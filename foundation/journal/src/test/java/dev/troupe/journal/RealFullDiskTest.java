@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * deletes must make room without help, and writes go on.
  */
 @Tag("slow")
+@Tag("processes")
+@Tag("root")
 class RealFullDiskTest {
   private static final int EVENT_BYTES = 8_000;
 
@@ -60,9 +63,9 @@ class RealFullDiskTest {
       long written = fill(store);
       assertThat(written).isGreaterThan(1000);
       // The store may still have been giving back files when it refused: until nothing is left.
-      Eventually.until("not a byte is free", () -> isFullTo(store, folder.resolve("reserve")));
-      Eventually.until("the delete is taken", () -> deletes(store, written * 3 / 4));
-      Eventually.until("writes go on", () -> writes(store));
+      Await.until("not a byte is free", () -> isFullTo(store, folder.resolve("reserve")));
+      Await.until("the delete is taken", () -> deletes(store, written * 3 / 4));
+      Await.until("writes go on", () -> writes(store));
       long highest = TestStores.await(store.highest("a"));
       assertThat(highest).isGreaterThanOrEqualTo(written + 1);
     }
@@ -87,7 +90,7 @@ class RealFullDiskTest {
     try (EventStore again = EventStore.open(settings(folder), Disk.real())) {
       assertThat(deletes(again, written * 3 / 4)).isTrue(); // not worthwhile to give back as yet
       occupyAllBut(folder.resolve("reserve"));
-      Eventually.until("writes go on", () -> writes(again));
+      Await.until("writes go on", () -> writes(again));
     }
   }
 
@@ -105,7 +108,7 @@ class RealFullDiskTest {
       assertThatThrownBy(() -> writeOne(again, 3)).isInstanceOf(JournalFullException.class);
       assertThat(deletes(again, 1)).isTrue();
       disk.free();
-      Eventually.until("writes go on", () -> writes(again));
+      Await.until("writes go on", () -> writes(again));
       assertThat(folder.resolve("reserve")).hasSize(6 << 20);
     }
   }

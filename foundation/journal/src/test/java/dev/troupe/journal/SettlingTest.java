@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ class SettlingTest {
         written += writeIfOpen(store, written + 1);
       }
       long reopened = failures;
-      Eventually.until("opened again", () -> store.metrics().reopened() >= reopened);
+      Await.until("opened again", () -> store.metrics().reopened() >= reopened);
     }
     assertThat(TestStores.read(store, "a")).hasSize(written);
     store.abandon();

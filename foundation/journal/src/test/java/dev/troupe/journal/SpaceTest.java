@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class SpaceTest {
       }
       long written = (long) ROUNDS * EVENTS * EVENT_BYTES;
       assertThat(written).isGreaterThan(70 * MIB);
-      Eventually.until("the space is given back", () -> bytesIn(dir) < 12 * MIB);
+      Await.until("the space is given back", () -> bytesIn(dir) < 12 * MIB);
       assertThat(usedHeap() - heapBefore).isLessThan(16 * MIB);
       assertThat(TestStores.read(store, "a")).hasSize(EVENTS / 2);
     }

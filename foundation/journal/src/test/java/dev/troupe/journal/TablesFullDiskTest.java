@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * for room.
  */
 @Tag("slow")
+@Tag("processes")
+@Tag("root")
 class TablesFullDiskTest {
   private static final int WRITE_BUFFER = 1 << 20;
   private static final int EVENT_BYTES = 8_000;
@@ -53,7 +56,7 @@ class TablesFullDiskTest {
     tables.flush();
     tables.rocksDb().pauseBackgroundWork();
     CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> put("a", 10_000));
-    Eventually.until(
+    Await.until(
         "the writer is held up",
         () -> tables.rocksDb().getProperty("rocksdb.is-write-stopped").equals("1"));
     disk.occupyTheRest();

@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractList;
@@ -74,7 +75,7 @@ class TablesLimitsTest {
     assertThatThrownBy(() -> open(Long.MAX_VALUE, LONG, SHORT))
         .isInstanceOf(JournalUnavailableException.class);
     end.countDown();
-    Eventually.until("closed", tables::isClosed);
+    Await.until("closed", tables::isClosed);
     TestStores.await(hanging.handle((done, failure) -> null)); // written or not: it has ended
     Tables again = open(Long.MAX_VALUE, LONG, LONG);
     assertThat(again.close()).isTrue();
@@ -115,7 +116,7 @@ class TablesLimitsTest {
     flushes(again, 1);
     assertThat(files(again)).isEqualTo(2 + beyondAllLimits);
     again.compactIfRoom(Long.MAX_VALUE);
-    Eventually.until("compacted", () -> files(again) < 4);
+    Await.until("compacted", () -> files(again) < 4);
     assertThat(again.read(ID, 1, Long.MAX_VALUE, 100, Long.MAX_VALUE)).hasSize(2 + beyondAllLimits);
     again.close();
   }

@@ -6,9 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** In a JVM of its own, whose heap has room for a message but not for its bytes as well. */
+@Tag("processes")
 class OutOfMemoryTest {
 
   @Test

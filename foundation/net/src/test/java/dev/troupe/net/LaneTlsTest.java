@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("processes")
 class LaneTlsTest {
 
   @TempDir private static Path folder;

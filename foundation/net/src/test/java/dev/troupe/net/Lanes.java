@@ -1,9 +1,11 @@
 package dev.troupe.net;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +16,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 final class Lanes implements AutoCloseable {
 
   static final byte[] NOTHING = {};
-  static final Duration SOON = Duration.ofSeconds(60);
+  static final Duration SOON = dilated(Duration.ofSeconds(60));
 
   private final ActorTestKit kit;
   private final List<DataLane> open = new ArrayList<>();
@@ -60,12 +62,7 @@ final class Lanes implements AutoCloseable {
   }
 
   void await(Runnable assertion) {
-    inbox.awaitAssert(
-        SOON,
-        () -> {
-          assertion.run();
-          return null;
-        });
+    Await.asserted(SOON, assertion::run);
   }
 
   /** Does this every 100 ms, until it fails or the test is over. */

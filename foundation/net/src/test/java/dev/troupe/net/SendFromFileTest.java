@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("processes")
 class SendFromFileTest {
 
   record Tail(int number, byte[] bytes) implements KryoMessage, Bulk {}

@@ -67,7 +67,9 @@ final class RunningNodes {
     this.systems = List.copyOf(systems);
     Config application = ConfigFactory.load();
     Config kit = application.getConfig("troupe.testkit.cluster");
-    limit = kit.getDuration("limit");
+    limit =
+        Duration.ofMillis(
+            Math.round(kit.getDuration("limit").toMillis() * kit.getDouble("time-factor")));
     boolean many = names.size() > MOST_RELAYED;
     relayed = !many;
     folder = temporaryFolder();

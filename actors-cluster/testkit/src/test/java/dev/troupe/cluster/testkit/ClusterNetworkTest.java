@@ -10,6 +10,7 @@ import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.Fenced;
 import dev.troupe.net.LaneSettings;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +20,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** n1 and n2 send on the remoting, n3 sends on the lane, and w1 is as a node of fd3f04f6. */
 @Timeout(180)
+@Tag("cluster")
 class ClusterNetworkTest {
   private static final String INBOX = "inbox";
   private static final int OLD_PORT = FreePorts.find(1).get(0);
@@ -178,15 +181,18 @@ class ClusterNetworkTest {
     long dropped = node("n2").remotingCounters().dropped();
     CLUSTER.cut("n1", "n2");
     send("n2", "n1", new Parcel(1, new byte[2_000_000], false));
-    inbox.awaitAssert(
+    Await.asserted(
+        Await.LIMIT,
         () -> assertThat(node("n2").remotingCounters().dropped()).isEqualTo(dropped + 1));
-    inbox.awaitAssert(() -> assertThat(node("n2").remotingCounters().waitingBytes()).isZero());
+    Await.asserted(
+        Await.LIMIT, () -> assertThat(node("n2").remotingCounters().waitingBytes()).isZero());
 
     CLUSTER.heal();
     // Until the newest note has come, so that none is left for the inbox of the next test.
     List<Integer> received = new ArrayList<>();
     AtomicInteger newest = new AtomicInteger(1);
-    inbox.awaitAssert(
+    Await.success(
+        Await.LIMIT,
         () -> {
           send("n2", "n1", Parcel.note(newest.incrementAndGet()));
           do {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Two real voters, whose only messages are the heartbeats of Raft and of this test. */
 @Tag("slow")
 @Timeout(180)
+@Tag("cluster")
 class OneBeatTest {
   private static final String INBOX = "inbox";
   private static final int ROUNDS = 20;

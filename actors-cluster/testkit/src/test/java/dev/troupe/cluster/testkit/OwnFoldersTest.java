@@ -9,12 +9,14 @@ import dev.troupe.testkit.real.RealNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** This module's application.conf names folders of an application. */
 @Timeout(120)
+@Tag("cluster")
 class OwnFoldersTest {
   private static final List<String> FOLDERS =
       List.of(

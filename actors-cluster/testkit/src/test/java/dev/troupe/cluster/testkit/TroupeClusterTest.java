@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("slow")
 @Timeout(180)
+@Tag("cluster")
 class TroupeClusterTest {
   @RegisterExtension
   final TroupeCluster cluster = TroupeCluster.ofVoters(3).workers(1).with(Counting::get);

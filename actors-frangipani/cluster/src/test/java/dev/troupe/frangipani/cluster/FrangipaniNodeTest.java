@@ -11,6 +11,7 @@ import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.petal.Server;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(240)
 @Tag("slow")
+@Tag("cluster")
 class FrangipaniNodeTest {
   private static final String NO_SERVER = "troupe.cluster.frangipani.server = off";
 
@@ -93,10 +95,10 @@ class FrangipaniNodeTest {
     assertThat(on("w3").petal().orElseThrow().used()).isPositive();
 
     for (String node : List.of("w1", "n1")) {
-      assertThat(on(node).retire(Eventually.LIMIT)).succeedsWithin(Eventually.LIMIT);
+      assertThat(on(node).retire(Await.LIMIT)).succeedsWithin(Await.LIMIT);
     }
     assertThat(on("w2").retire(Duration.ofSeconds(3)))
-        .failsWithin(Eventually.LIMIT)
+        .failsWithin(Await.LIMIT)
         .withThrowableThat()
         .withMessageContaining("2 must stay");
     PetalMap map = on("w3").petal().orElseThrow().map();
@@ -139,7 +141,7 @@ class FrangipaniNodeTest {
 
   private void awaitMap(String node, Predicate<PetalMap> wanted) {
     FrangipaniNode there = on(node);
-    Eventually.holds(cluster.system(node), () -> wanted.test(there.petal().orElseThrow().map()));
+    Await.until(() -> wanted.test(there.petal().orElseThrow().map()));
   }
 
   private static List<Server> up(PetalMap map) {

@@ -7,6 +7,7 @@ import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.net.NodeWorld;
+import dev.troupe.testing.Await;
 import java.net.URI;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.FileSystems;
@@ -24,7 +25,7 @@ class NodeWorkstationTest {
           new NodeWorkstation(() -> FrangipaniClient.mount(system, NodeWorld.real(lane, List::of)));
       URI root = workstation.files().getPath("/").toUri();
       workstation.close();
-      Eventually.holds(system, () -> lookUp(root) != null);
+      Await.until(() -> lookUp(root) != null);
       assertThat(lookUp(root)).isInstanceOf(FileSystemNotFoundException.class);
     } finally {
       system.terminate();

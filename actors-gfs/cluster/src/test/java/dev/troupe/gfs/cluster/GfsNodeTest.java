@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
+@Tag("cluster")
 class GfsNodeTest {
   private static final String NO_CHUNKS = "troupe.cluster.gfs.chunkserver = off";
 

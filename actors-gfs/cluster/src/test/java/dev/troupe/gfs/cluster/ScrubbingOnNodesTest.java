@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Scrubbing on three nodes with real disks and connections (§5.2). */
 @Tag("slow")
 @Timeout(240)
+@Tag("cluster")
 class ScrubbingOnNodesTest {
 
   @RegisterExtension
@@ -63,9 +64,7 @@ class ScrubbingOnNodesTest {
       file.seek(1_234_567);
       file.write(bytes[1_234_567] ^ 1);
     }
-    while (found(node) == 0 || !holds(replica, bytes)) {
-      TimeUnit.MILLISECONDS.sleep(100);
-    }
+    Await.until(() -> found(node) > 0 && holds(replica, bytes));
     assertThat(found(node)).isOne();
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -27,15 +27,12 @@ import org.junit.jupiter.api.Timeout;
 /** A snapshot on three nodes with real disks and connections (§3.4). */
 @Tag("slow")
 @Timeout(300)
+@Tag("cluster")
 class SnapshotOnNodesTest {
   private static final int CHUNK = 1 << 20;
 
   private Gfs gfs;
   private ActorSystem<?> system;
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
-  }
 
   private static ByteString bytes(int count) {
     byte[] bytes = new byte[count];

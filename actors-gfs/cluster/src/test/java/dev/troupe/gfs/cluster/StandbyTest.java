@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checkpoints in pieces and standbys on the replicated journal. */
 @Tag("slow")
+@Tag("cluster")
 class StandbyTest {
   private static final String SETTINGS =
       """

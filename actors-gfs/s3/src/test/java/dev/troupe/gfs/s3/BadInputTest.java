@@ -1,9 +1,8 @@
 package dev.troupe.gfs.s3;
 
 import static dev.troupe.gfs.s3.Ports.assertRefused;
-import static dev.troupe.gfs.s3.Ports.await;
 import static dev.troupe.gfs.s3.Ports.randomBytes;
-import static dev.troupe.gfs.s3.Ports.until;
+import static dev.troupe.testing.Await.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.objects.ObjectStore;
 import dev.troupe.gfs.s3.wire.S3Error;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationHandler;
@@ -34,6 +34,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 
 @Tag("slow")
 @Timeout(120)
+@Tag("cluster")
 class BadInputTest {
   @RegisterExtension final Ports ports = new Ports();
 
@@ -153,11 +154,11 @@ class BadInputTest {
   void aBodyThatBreaksOffIsNotPublished(String begun) throws Exception {
     S3Server port = ports.open("");
     Socket client = ports.connect(port.port(), head("PUT", "a") + begun);
-    until(() -> port.transfers() == 1);
+    Await.until(() -> port.transfers() == 1);
 
     client.close();
 
-    until(() -> port.transfers() + port.connections() == 0);
+    Await.until(() -> port.transfers() + port.connections() == 0);
     assertThat(ports.keys()).isEmpty();
   }
 
@@ -167,7 +168,7 @@ class BadInputTest {
     for (int client = 0; client < 5; client++) {
       ports.connect(port.port(), head("PUT", "b") + "Content-Length: 900000\r\n\r\nabc");
     }
-    until(() -> port.transfers() == 5);
+    Await.until(() -> port.transfers() == 5);
 
     byte[] data = randomBytes(300_000);
     ports
@@ -193,7 +194,7 @@ class BadInputTest {
     for (Socket writer : writers) {
       bytesUntilDropped(writer);
     }
-    until(() -> port.transfers() + port.connections() == 0);
+    Await.until(() -> port.transfers() + port.connections() == 0);
 
     assertThat(bytesUntilDropped(reader)).isLessThan(32 << 20);
     assertThat(ports.keys()).containsExactly("a");

@@ -1,15 +1,15 @@
 package dev.troupe.gfs.s3;
 
 import static dev.troupe.gfs.s3.Ports.assertRefused;
-import static dev.troupe.gfs.s3.Ports.await;
 import static dev.troupe.gfs.s3.Ports.randomBytes;
-import static dev.troupe.gfs.s3.Ports.until;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.objects.ObjectStore;
 import dev.troupe.gfs.s3.multipart.UploadExpiry;
 import dev.troupe.gfs.s3.operations.Storage;
+import dev.troupe.testing.Await;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -37,6 +37,7 @@ import software.amazon.awssdk.services.s3.model.Part;
 
 @Tag("slow")
 @Timeout(120)
+@Tag("cluster")
 class MultipartTest {
   private static final int PART = 5 << 20;
   private static final byte[] DATA = randomBytes(2 * PART + 1000);
@@ -201,7 +202,7 @@ class MultipartTest {
     start("idle");
     start("a");
     long started = System.currentTimeMillis();
-    until(() -> System.currentTimeMillis() > started);
+    Await.until(() -> System.currentTimeMillis() > started);
     part(ports.s3, 1, 0, 10);
     var expiry =
         new UploadExpiry(new Storage(ports.system(), ports::gfs, null, null), Duration.ZERO);
@@ -210,7 +211,7 @@ class MultipartTest {
     assertThat(uploads()).containsExactly(id);
 
     ports.open("upload-expiry = 500ms");
-    until(() -> await(ports.gfs().list("/.s3-uploads")).isEmpty());
+    Await.until(() -> await(ports.gfs().list("/.s3-uploads")).isEmpty());
   }
 
   @Test

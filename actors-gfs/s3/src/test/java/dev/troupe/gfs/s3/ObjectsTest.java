@@ -1,8 +1,8 @@
 package dev.troupe.gfs.s3;
 
 import static dev.troupe.gfs.s3.Ports.assertRefused;
-import static dev.troupe.gfs.s3.Ports.await;
 import static dev.troupe.gfs.s3.Ports.randomBytes;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -31,6 +31,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 @Tag("slow")
 @Timeout(120)
+@Tag("cluster")
 class ObjectsTest {
   @RegisterExtension final Ports ports = new Ports();
 

@@ -2,7 +2,6 @@ package dev.troupe.gfs.s3;
 
 import static dev.troupe.gfs.s3.Ports.assertRefused;
 import static dev.troupe.gfs.s3.Ports.randomBytes;
-import static dev.troupe.gfs.s3.Ports.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -35,6 +35,8 @@ import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
 @Tag("slow")
 @Timeout(120)
+@Tag("cluster")
+@Tag("processes")
 class S3UsersTest {
   private static final String DENIED = "AccessDenied";
   private static final User ADMIN = User.administrator("root", "any");
@@ -205,11 +207,11 @@ class S3UsersTest {
     ports.connect(
         port.port(),
         presignedPut() + " HTTP/1.1\r\n" + host + "\r\nContent-Length: 900000\r\n\r\nabc");
-    until(() -> port.transfers() == 1);
+    Await.until(() -> port.transfers() == 1);
 
     ports.users(ADMIN);
 
-    until(() -> port.transfers() + port.connections() == 0);
+    Await.until(() -> port.transfers() + port.connections() == 0);
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.troupe.gfs.webhdfs;
 
-import static dev.troupe.gfs.webhdfs.Nodes.await;
+import static dev.troupe.testing.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the contract tests leave out, through Hadoop's own client on three nodes. */
 @Tag("slow")
 @Timeout(120)
+@Tag("cluster")
 class HadoopClientTest {
 
   private static final java.nio.file.Path PEM =

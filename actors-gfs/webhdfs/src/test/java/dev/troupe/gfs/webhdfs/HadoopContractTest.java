@@ -30,6 +30,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Hadoop's published contract tests, through its own client. */
 @Timeout(600)
+@Tag("cluster")
 class HadoopContractTest {
 
   private static final Path NOT_PASSED = Path.of("src/test/resources/contract-not-passed.txt");

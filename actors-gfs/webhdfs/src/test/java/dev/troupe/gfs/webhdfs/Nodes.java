@@ -1,5 +1,7 @@
 package dev.troupe.gfs.webhdfs;
 
+import static dev.troupe.testing.Await.await;
+
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -79,10 +80,6 @@ final class Nodes implements AutoCloseable {
 
   ActorSystem<?> system() {
     return cluster.system("n1");
-  }
-
-  static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   @Override

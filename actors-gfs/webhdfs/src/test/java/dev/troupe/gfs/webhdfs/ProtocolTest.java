@@ -1,11 +1,12 @@
 package dev.troupe.gfs.webhdfs;
 
-import static dev.troupe.gfs.webhdfs.Nodes.await;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.net.tls.PemFiles;
+import dev.troupe.testing.Await;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -16,8 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -33,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The protocol as curl sees it, and what the port does with bad and stalled clients. */
 @Timeout(120)
+@Tag("cluster")
 class ProtocolTest {
 
   private static final int LARGE = 24 << 20;
@@ -62,12 +62,6 @@ class ProtocolTest {
 
   private static Wire.Answer ask(String request, String... headers) throws IOException {
     return Wire.ask(port, request, headers);
-  }
-
-  private static void awaitThat(Callable<Boolean> condition) throws Exception {
-    while (!condition.call()) {
-      TimeUnit.MILLISECONDS.sleep(10); // until the test's timeout
-    }
   }
 
   @ParameterizedTest
@@ -299,7 +293,7 @@ class ProtocolTest {
       WebHdfsServer strict = own.open("n1", "stall-timeout = 4s", Optional.of(files));
       try (Wire reader = new Wire(strict, socket)) {
         reader.send(Wire.head("GET /large?op=OPEN&data=true")).answerHead();
-        awaitThat(() -> strict.connections() == 0 && own.readBytes() > 0);
+        Await.until(() -> strict.connections() == 0 && own.readBytes() > 0);
       }
       assertThat(own.readBytes()).as("with what the kernel takes").isLessThan(LARGE / 2);
     }
@@ -316,7 +310,7 @@ class ProtocolTest {
       reader.answerHead();
 
       assertThat(writer.drain()).isZero();
-      awaitThat(() -> strict.transfers() + strict.connections() == 0);
+      Await.until(() -> strict.transfers() + strict.connections() == 0);
       assertThat(reader.drain()).as("what the port has read ahead").isLessThan(LARGE / 2);
     }
     assertThat(ask("GET /stalled?op=GETFILESTATUS").status()).isEqualTo(404);
@@ -330,7 +324,7 @@ class ProtocolTest {
         Wire trickle = new Wire(strict)) {
       reader.send(Wire.head("GET /large?op=OPEN&data=true", "Connection: close")).answerHead();
       trickle.send("GET /");
-      assertThatThrownBy(() -> awaitThat(() -> trickle.send("a").socket.isClosed()))
+      assertThatThrownBy(() -> Await.until(() -> trickle.send("a").socket.isClosed()))
           .isInstanceOf(SocketException.class);
 
       assertThat(Wire.ask(strict, "GET /d?op=LISTSTATUS").status()).isEqualTo(200);

@@ -1,11 +1,12 @@
 package dev.troupe.gfs.webhdfs;
 
-import static dev.troupe.gfs.webhdfs.Nodes.await;
+import static dev.troupe.testing.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.testing.Await;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.hadoop.fs.Path;
@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 /** The requests of fsspec, HdfsCLI and npm's webhdfs. {@code scripts/trial webhdfs} runs them. */
 @Tag("slow")
 @Timeout(120)
+@Tag("cluster")
 class ScriptClientsTest {
 
   /** 8 MB, which is more than a socket holds. */
@@ -88,9 +89,7 @@ class ScriptClientsTest {
         String head = Wire.head("PUT /w/" + i + "?op=CREATE&data=true", "Content-Length: 600001");
         clients.add(new Wire(small).send(head + part));
       }
-      while (nodes.writtenBytes() - written < 40 * 500_000) {
-        TimeUnit.MILLISECONDS.sleep(10); // until the test's timeout
-      }
+      Await.until(() -> nodes.writtenBytes() - written >= 40 * 500_000);
       assertThat(liveHeap() - before).isLessThan(40L << 20);
 
       assertThat(Wire.ask(small, "GET " + secondStep("/d/f")).body()).isEqualTo("0123456789");
@@ -110,9 +109,7 @@ class ScriptClientsTest {
         client.close();
       }
     }
-    while (small.transfers() + small.connections() > 0) {
-      TimeUnit.MILLISECONDS.sleep(10);
-    }
+    Await.until(() -> small.transfers() + small.connections() == 0);
   }
 
   @Test
@@ -178,9 +175,7 @@ class ScriptClientsTest {
     try (Wire slow = new Wire(port)) {
       slow.send(
           Wire.head("PUT /d/a/c/e/f?op=CREATE&user.name=ada&data=true", "Content-Length: 2") + "x");
-      while (port.transfers() == 0) {
-        TimeUnit.MILLISECONDS.sleep(10);
-      }
+      Await.until(() -> port.transfers() > 0);
       Wire.ask(port, "PUT /d/a/c?op=MKDIRS&permission=700&user.name=ada");
       assertThat(slow.send("y").answer().status()).isEqualTo(201);
     }

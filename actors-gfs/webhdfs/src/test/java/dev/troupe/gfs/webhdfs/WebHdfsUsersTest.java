@@ -1,6 +1,6 @@
 package dev.troupe.gfs.webhdfs;
 
-import static dev.troupe.gfs.webhdfs.Nodes.await;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Hadoop's client and plain HTTP as one of the cluster's users. */
 @Tag("slow")
 @Timeout(120)
+@Tag("cluster")
 class WebHdfsUsersTest {
   private static final User ROOT = User.administrator("root", "roots");
   private static final User ANN =

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +26,7 @@ import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.pipeline.Inputs;
 import dev.troupe.mapreduce.pipeline.Output;
 import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.testing.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Chains that the cluster drives, and keys, on a member with one slot. */
 @Timeout(180)
+@Tag("cluster")
 class BackgroundChainTest {
 
   private static final List<String> IN = List.of("/in");
@@ -146,13 +150,7 @@ class BackgroundChainTest {
   @AfterEach
   @Timeout(60)
   void nothingIsLeft() throws InterruptedException {
-    while (!await(gfs.list(JobPaths.ROOT)).isEmpty()) {
-      Thread.sleep(20);
-    }
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
+    Await.until(() -> await(gfs.list(JobPaths.ROOT)).isEmpty());
   }
 
   private static JobStatus end(CompletionStage<JobStatus> begun) {

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,11 +36,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Chains, and the shapes of jobs that they are made of, in an application's member. */
 @Timeout(180)
+@Tag("cluster")
 class ChainOnNodeTest {
 
   static final class Plain implements Mapper<Long, String, String, String> {
@@ -74,10 +77,6 @@ class ChainOnNodeTest {
   @AfterAll
   static void stop() {
     cluster.close();
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   private static JobStatus run(

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,21 +16,23 @@ import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.files.GivenInputs;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Changes a job's files while its first map task holds the only slot. */
 @Timeout(180)
+@Tag("cluster")
 class ChangedInputTest {
   private static final String OLD = "old\n".repeat(600);
   private static final String NEW = "new\n".repeat(600);
@@ -56,10 +59,6 @@ class ChangedInputTest {
   @AfterAll
   static void stop() {
     cluster.close();
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   private static void write(String path, String text) {
@@ -146,9 +145,7 @@ class ChangedInputTest {
     await(gfs.delete("/gone", false));
     await(gfs.purge("/gone"));
     write("/gone", NEW);
-    while (await(gfs.statById("/gone", id).handle((file, failure) -> file != null))) {
-      Thread.sleep(50);
-    }
+    Await.until(() -> await(gfs.statById("/gone", id).handle((file, failure) -> file == null)));
 
     assertThatThrownBy(() -> output(begun))
         .hasMessageContaining("/gone was replaced, truncated or deleted");

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -9,6 +10,7 @@ import dev.troupe.gfs.MasterStatus;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.WorkerStatus;
+import dev.troupe.testing.Await;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +18,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Three voters and thirty further nodes in one JVM. It prints what each step has cost. */
 @Tag("soak")
 @Timeout(600)
+@Tag("cluster")
 class ManyNodesTest {
   private static final String CLIENT = "w30";
   private static final int WORDS = 400_000;
@@ -39,10 +41,6 @@ class ManyNodesTest {
           .workers(30)
           .config("troupe.gfs.chunk-size = 32 KiB, troupe.mapreduce.return-timeout = 5s")
           .with(MapReduceNode::get);
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
-  }
 
   @Test
   void countWordsThroughKillsAndRetireThreeWithoutLoss() throws InterruptedException {
@@ -128,7 +126,7 @@ class ManyNodesTest {
     names.stream()
         .map(name -> gfs.retire(name, Duration.ofMinutes(3)))
         .toList()
-        .forEach(ManyNodesTest::await);
+        .forEach(Await::await);
     names.forEach(cluster::crash);
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +20,6 @@ import dev.troupe.mapreduce.jobs.WordCount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Tag("slow")
 @Timeout(180)
+@Tag("cluster")
 class MapReduceNodeTest {
   private static final long THIS_JVM = ProcessHandle.current().pid();
 
@@ -46,10 +47,6 @@ class MapReduceNodeTest {
       }
       context.emit(ProcessHandle.current().pid(), 1L);
     }
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   private static TroupeCluster oneNode(String config) {

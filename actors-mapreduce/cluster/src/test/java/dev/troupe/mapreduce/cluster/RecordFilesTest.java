@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -11,17 +12,18 @@ import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.jobs.WordCount;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The built-in jobs over GFS files of appended records, which have several chunks each. */
 @Timeout(180)
+@Tag("cluster")
 class RecordFilesTest {
 
   private static TroupeCluster cluster;
@@ -42,10 +44,6 @@ class RecordFilesTest {
   @AfterAll
   static void stop() {
     cluster.close();
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   private static void append(String path, Stream<String> records) {

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@Tag("cluster")
 class ScratchRoomTest {
   private static TroupeCluster cluster;
   private static MapReduceNode jobs;
@@ -54,10 +56,6 @@ class ScratchRoomTest {
   @AfterAll
   static void stop() {
     cluster.close();
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   private static CompletionStage<JobStatus> submit(String script) {

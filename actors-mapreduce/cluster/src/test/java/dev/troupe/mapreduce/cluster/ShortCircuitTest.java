@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.ClusterNode;
@@ -14,6 +15,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Reducer;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tasks that read their node's replica, and whose output is saved while they run. */
 @Timeout(180)
 @Tag("slow")
+@Tag("cluster")
 class ShortCircuitTest {
   private static final int CHUNK = 2 << 20;
 
@@ -162,18 +165,12 @@ class ShortCircuitTest {
     assertThat(await(jobs.outputLines(await(job))).equals(expected)).as("all lines, once").isTrue();
   }
 
-  private ChunkServerStatus awaitServer(Predicate<ChunkServerStatus> wanted)
-      throws InterruptedException {
-    while (true) {
-      var status = cluster.on("n1", GfsNode::get).chunkServerStatus().filter(wanted);
-      if (status.isPresent()) {
-        return status.get();
-      }
-      TimeUnit.MILLISECONDS.sleep(50);
-    }
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().copy().orTimeout(120, TimeUnit.SECONDS).join();
+  private ChunkServerStatus awaitServer(Predicate<ChunkServerStatus> wanted) {
+    return Await.value(
+            "the chunkserver's status",
+            Await.LIMIT,
+            cluster.on("n1", GfsNode::get)::chunkServerStatus,
+            status -> status.filter(wanted).isPresent())
+        .orElseThrow();
   }
 }

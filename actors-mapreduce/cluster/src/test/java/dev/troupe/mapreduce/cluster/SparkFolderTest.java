@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 /** Jobs over a folder as Spark leaves it: partitions, packed parts, checksums and markers. */
 @Tag("slow")
 @Timeout(180)
+@Tag("cluster")
 class SparkFolderTest {
 
   private static final Path PACKED = Path.of("../src/test/resources/packed");
@@ -52,10 +53,6 @@ class SparkFolderTest {
   private static TroupeCluster cluster;
   private static Gfs gfs;
   private static MapReduceNode jobs;
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
-  }
 
   @BeforeAll
   static void writeTheFolder() throws IOException {

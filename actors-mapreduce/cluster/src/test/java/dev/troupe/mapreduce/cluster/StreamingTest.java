@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,11 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 @DisabledOnOs(OS.WINDOWS)
 @Tag("slow")
+@Tag("cluster")
 class StreamingTest {
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
-  }
 
   private static TroupeCluster oneNode(String config) {
     return TroupeCluster.ofVoters(1)

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -14,11 +15,12 @@ import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.jobs.Sum;
 import dev.troupe.mapreduce.task.TaskId;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
+@Tag("cluster")
 class TaskLogsTest {
 
   static final class Prints implements Job, Mapper<Long, String, String, Long> {
@@ -32,10 +34,6 @@ class TaskLogsTest {
       System.out.println(".".repeat(TaskLogs.PIECE));
       System.err.println(line);
     }
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   @Test

@@ -7,12 +7,14 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.jobs.WordCount;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The test in the project's README. */
 @Timeout(120)
+@Tag("cluster")
 class WordCountTest {
   @RegisterExtension
   TroupeCluster cluster = TroupeCluster.ofVoters(3).workers(1).with(MapReduceNode::get);

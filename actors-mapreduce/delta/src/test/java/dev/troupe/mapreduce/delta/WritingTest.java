@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.delta;
 import static dev.troupe.mapreduce.delta.Logs.ID;
 import static dev.troupe.mapreduce.delta.Logs.OLDEST;
 import static dev.troupe.mapreduce.delta.Logs.metadata;
+import static dev.troupe.testing.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs commit to tables in GFS, beside other writers and through crashes. */
 @Tag("slow")
+@Tag("cluster")
 class WritingTest {
   private static final List<Column> COLUMNS = List.of(ID, Column.of("day", Column.Kind.INT));
   private static final AtomicInteger numbers = new AtomicInteger();
@@ -74,10 +76,6 @@ class WritingTest {
   @BeforeEach
   void place() {
     table = "/t" + numbers.incrementAndGet();
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   /** A run that has begun, and whose tasks have written one row. */

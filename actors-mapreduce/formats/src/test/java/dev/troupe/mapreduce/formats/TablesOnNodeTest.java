@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.formats;
 import static dev.troupe.mapreduce.formats.Filters.is;
 import static dev.troupe.mapreduce.formats.Filters.where;
 import static dev.troupe.mapreduce.formats.TableJobs.files;
+import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,17 +31,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node fetches ranges from GFS and commits folders, with the result of a local run. */
 @Tag("slow")
+@Tag("cluster")
 class TablesOnNodeTest {
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
-  }
 
   @Test
   void theResultHasTheBytesOfALocalRun(@TempDir Path folder) throws Exception {

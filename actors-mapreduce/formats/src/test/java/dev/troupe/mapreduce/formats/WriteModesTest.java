@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.formats;
 
+import static dev.troupe.testing.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 
 /** Jobs, pipelines and conversions write to tables that exist, on a node. */
 @Tag("slow")
+@Tag("cluster")
 class WriteModesTest {
   private static final String APPEND = "output.mode=append";
   private static final String DAYS = "output.mode=replace-folders";
@@ -130,10 +131,6 @@ class WriteModesTest {
   @AfterAll
   static void stop() {
     cluster.close();
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   private static Map<String, String> parameters(String... pairs) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.mapreduce.task.SplitRun;
+import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.JavaProcess;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Neither a child JVM nor its programs outlive a node that is killed. */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
+@Tag("processes")
 class OrphanTest {
 
   /** Two are in groups of their own, and the last has a line break in its name. */
@@ -60,7 +62,7 @@ class OrphanTest {
       String line = node.awaitLine("running", Duration.ofMinutes(1));
       List<Long> pids = Stream.of(line.strip().split(" ")).skip(1).map(Long::valueOf).toList();
       assertThat(pids).hasSize(5);
-      Scripts.await("their start", () -> pids.stream().allMatch(Scripts::runs));
+      Await.until("their start", () -> pids.stream().allMatch(Scripts::runs));
       node.kill9();
       pids.forEach(Scripts::awaitEnd);
     }

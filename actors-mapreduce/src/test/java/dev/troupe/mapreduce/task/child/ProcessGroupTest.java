@@ -3,10 +3,12 @@ package dev.troupe.mapreduce.task.child;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.troupe.testing.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 /** Systems without setsid, and a leader that ends by itself. */
 @Timeout(120)
 @DisabledOnOs(OS.WINDOWS)
+@Tag("processes")
 class ProcessGroupTest {
 
   /** The script prints the pid of a program that must end. */
@@ -22,7 +25,7 @@ class ProcessGroupTest {
     ProcessGroup group = ProcessGroup.start(new ProcessBuilder("sh", "-c", script), newSession);
     try (BufferedReader out = group.leader().inputReader(StandardCharsets.UTF_8)) {
       long program = Long.parseLong(out.readLine());
-      Scripts.await("the program's start", () -> Scripts.runs(program));
+      Await.until("the program's start", () -> Scripts.runs(program));
       group.kill();
       assertThat(group.awaitEnd()).isEqualTo(128 + 9);
       Scripts.awaitEnd(program);
@@ -42,7 +45,7 @@ class ProcessGroupTest {
     ProcessGroup group = ProcessGroup.start(script, ProcessGroup.NEW_SESSION);
     try (BufferedReader out = group.leader().inputReader(StandardCharsets.UTF_8)) {
       long program = Long.parseLong(out.readLine());
-      Scripts.await("the program's start", () -> Scripts.runs(program));
+      Await.until("the program's start", () -> Scripts.runs(program));
       group.leader().getOutputStream().close();
       Scripts.awaitEnd(program);
     } finally {

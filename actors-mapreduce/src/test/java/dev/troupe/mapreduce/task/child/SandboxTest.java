@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs users' tasks under the real bubblewrap, also tasks that try to get out. */
 @Timeout(180)
 @Tag("slow")
+@Tag("processes")
 class SandboxTest {
 
   private static final Right JOBS = Right.parse("mapreduce", true);

@@ -1,7 +1,5 @@
 package dev.troupe.mapreduce.task.child;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
@@ -9,13 +7,11 @@ import dev.troupe.mapreduce.task.LocalFiles;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TestJobs;
+import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** Tasks that run each line of their input in a shell, and what tests ask about processes. */
 final class Scripts implements Mapper<Long, String, String, Long> {
@@ -40,15 +36,6 @@ final class Scripts implements Mapper<Long, String, String, Long> {
   }
 
   static void awaitEnd(long pid) {
-    await("the end of process " + pid, () -> !runs(pid));
-  }
-
-  /** For what the system tells nobody. */
-  static void await(String what, BooleanSupplier happened) {
-    long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (!happened.getAsBoolean()) {
-      assertThat(end - System.nanoTime()).as("time left for " + what).isPositive();
-      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-    }
+    Await.until("the end of process " + pid, () -> !runs(pid));
   }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @EnabledOnOs(OS.LINUX)
 @Tag("slow")
+@Tag("processes")
 class TaskProgramsTest {
 
   private static final ChildSettings SETTINGS =

@@ -18,6 +18,7 @@ import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TestJobs;
+import dev.troupe.testing.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** JVMs that start before their job, in a folder with a colon in its name. */
 @Timeout(120)
 @Tag("slow")
+@Tag("processes")
 class WarmChildrenTest {
 
   private static final Duration LONG = Duration.ofHours(1);
@@ -147,7 +149,7 @@ class WarmChildrenTest {
   }
 
   private long awaitAnother(long used) {
-    Scripts.await("a warm JVM", () -> jvms().stream().anyMatch(pid -> pid != used));
+    Await.until("a warm JVM", () -> jvms().stream().anyMatch(pid -> pid != used));
     assertThat(jvms()).hasSize(1);
     return jvms().get(0);
   }
@@ -228,7 +230,7 @@ class WarmChildrenTest {
     long used = jvms().get(0);
     runner.endJob("first");
     long warm = awaitAnother(used);
-    Scripts.await("a rehearsal", this::rehearses);
+    Await.until("a rehearsal", this::rehearses);
 
     assertThat(runFromJar("second", BadMappers.CountsRuns.class)).containsKey("process " + warm);
     assertThat(rehearses()).isFalse();
@@ -262,7 +264,7 @@ class WarmChildrenTest {
       }
       Duration pause = itsEndIsTold ? Duration.ofSeconds(2) : Children.LONGEST_PAUSE;
       long later = System.nanoTime() + pause.toNanos();
-      Scripts.await(
+      Await.until(
           "a rehearsal",
           () -> {
             children.rehearseIfIdle(order, later);
@@ -293,7 +295,7 @@ class WarmChildrenTest {
   void aWarmJvmEndsAfterAWhile() throws Exception {
     start(Duration.ofMillis(100));
     run("count", new WordCount(), Optional.empty());
-    Scripts.await("its end", () -> folder.resolve("children").toFile().list().length == 0);
+    Await.until("its end", () -> folder.resolve("children").toFile().list().length == 0);
     assertThat(jvms()).isEmpty();
   }
 
@@ -307,6 +309,6 @@ class WarmChildrenTest {
     runner.map(task("next", new WordCount(), Optional.empty()), progress -> moved.countDown());
     assertThat(moved.await(1, TimeUnit.SECONDS)).isFalse();
     runner.close();
-    Scripts.await("its end", () -> folder.resolve("children").toFile().list().length == 0);
+    Await.until("its end", () -> folder.resolve("children").toFile().list().length == 0);
   }
 }

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two more addresses of loopback stand for other machines. */
 @Timeout(120)
+@Tag("node")
+@Tag("cluster")
 class MonitoringPortTest {
   private static final String ALLOWED = "127.0.0.2";
   private static final String STRANGER = "127.0.0.3";

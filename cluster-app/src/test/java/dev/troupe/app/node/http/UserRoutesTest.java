@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.app.ops.Json;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("users")
 class UserRoutesTest {
   @Test
   void nodesOfAnEarlierReleaseAndSilentOnesCannotTakeAChange() throws IOException {

@@ -11,7 +11,7 @@ public final class ZkStreams {
   private ZkStreams() {}
 
   public static CommandLine commandLine(InputStream in, OutputStream out) {
-    CommandLine troupe = TroupeCommand.commandLine();
+    CommandLine troupe = TroupeCommand.commandLineFor("zk");
     ZkCommand zk = troupe.getSubcommands().get("zk").getCommand();
     zk.in = in;
     zk.bytes = new PrintStream(out);

@@ -1,5 +1,6 @@
 package dev.troupe.net.http;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class HttpPortTest {
-  private static final Duration WAIT = Duration.ofMinutes(1);
+  private static final Duration WAIT = dilated(Duration.ofMinutes(1));
   private static ActorTestKit kit;
   private static HttpPort port;
 

@@ -5,8 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 
 /**
  * Makes each mistake of a list in turn and looks who notices it. Only a test or a simulation that
@@ -16,7 +19,8 @@ import java.util.Map;
  * <p>A line "! SomeTest" or "! simulation@SEED" after a mistake names what is tried first.
  *
  * <p>With {@code -Dmutants.only=TEXT} only those whose names contain the text; {@code
- * -Dmutants.seeds=N} for another number of seeds than 200.
+ * -Dmutants.seeds=N} for another number of seeds than 200. {@code -Dmutants.sample=SEED} draws four
+ * of those that have such a line.
  *
  * @param file the list, as {@link Mutant#read} takes it
  * @param sources the folder of the sources that it names
@@ -27,6 +31,8 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
 
   private static final int SEEDS = Integer.getInteger("mutants.seeds", 200);
   private static final String ONLY = System.getProperty("mutants.only", "");
+  private static final Long SAMPLE = Long.getLong("mutants.sample");
+  private static final int SAMPLE_SIZE = 4;
   private static final Duration LIMIT = Duration.ofMinutes(20);
 
   /** All of them. */
@@ -42,7 +48,7 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
    * @throws IllegalStateException if something is noticed where there is no mistake
    */
   public List<String> hunt(Path scratch) throws IOException, InterruptedException {
-    if (ONLY.isEmpty()) {
+    if (ONLY.isEmpty() && SAMPLE == null) {
       String verdict = look(scratch.resolve("nothing"), 10, Witnesses.ANY);
       if (!verdict.equals(Probe.SURVIVED)) {
         throw new IllegalStateException("without a mistake: " + verdict);
@@ -52,7 +58,7 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
         new ArrayList<>(List.of("| mistake | noticed by | seed |", "| --- | --- | --- |"));
     List<String> survivors = new ArrayList<>();
     Map<String, Witnesses> known = Witnesses.read(Files.readAllLines(file));
-    for (Mutant mutant : read()) {
+    for (Mutant mutant : SAMPLE == null ? read() : sample(read(), known.keySet(), SAMPLE)) {
       if (mutant.name().contains(ONLY)) {
         Path own = scratch.resolve("mutant-" + rows.size());
         mutant.compile(own, MutantJvm.classPath());
@@ -67,6 +73,13 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
       }
     }
     return survivors;
+  }
+
+  static List<Mutant> sample(List<Mutant> all, Set<String> withWitnesses, long seed) {
+    List<Mutant> quick = new ArrayList<>(all);
+    quick.removeIf(mutant -> !withWitnesses.contains(mutant.name()));
+    Collections.shuffle(quick, new Random(seed));
+    return quick.subList(0, Math.min(SAMPLE_SIZE, quick.size()));
   }
 
   private static String row(Mutant mutant, String verdict) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same seed, the same run: event-sourced actors, crashes, restarts, loss and all. */
+@Tag("processes")
 class DeterminismTest {
   private static final int SEEDS = 4;
   private static final List<String> FIRST = hashes();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,22 @@ class MutantListTest {
         return Long.MAX_VALUE;
       }
     }
+  }
+
+  @Test
+  void aSeedDrawsTheSameFourOfThoseWithWitnesses() {
+    List<Mutant> all =
+        "abcdefgh"
+            .chars()
+            .mapToObj(name -> new Mutant(Character.toString(name), Path.of(""), "", ""))
+            .toList();
+    Set<String> known = Set.of("a", "b", "c", "d", "e", "f");
+
+    assertThat(MutantList.sample(all, known, 1))
+        .hasSize(4)
+        .allMatch(mutant -> known.contains(mutant.name()))
+        .isEqualTo(MutantList.sample(all, known, 1))
+        .isNotEqualTo(MutantList.sample(all, known, 2));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.troupe.testkit.real;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,8 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Links that are slow or lose messages, between two real nodes whose guardians note what comes. */
 @Tag("slow")
+@Tag("cluster")
 class SlowLinksTest {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
   private static final Duration FOR_EVER = Duration.ofHours(1);
 
   @TempDir Path folder;

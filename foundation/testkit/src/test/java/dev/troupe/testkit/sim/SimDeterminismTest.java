@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The same seed, the same trace to the letter, whatever goes wrong in it. */
 @Tag("slow")
+@Tag("processes")
 class SimDeterminismTest {
   private static final int SEEDS = 2;
 

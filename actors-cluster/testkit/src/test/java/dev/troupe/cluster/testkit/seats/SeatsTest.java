@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the README's seat booking in the simulator and on real members. */
+@Tag("cluster")
 class SeatsTest {
   private static final RaftBehavior<Seats> EDITED =
       RaftBehavior.of("seats", new Seats(Map.of()))
