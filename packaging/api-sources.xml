@@ -12,6 +12,12 @@
     </and>
   </selector>
 
+  <!-- For the same reason these internal records are only hidden: a documented type has members of
+       their nested types. Add one here when Javadoc fails with "unknown element". -->
+  <selector id="record-with-nested-type">
+    <filename regex="/(FolderMerge|RegisteredChain)\.java$" />
+  </selector>
+
   <target name="copy">
     <delete dir="${to}" />
     <delete dir="${to}-public" />
@@ -32,7 +38,10 @@
     <!-- Only a package that has a folder in this second copy is documented. -->
     <copy todir="${to}-public" includeEmptyDirs="false">
       <fileset dir="${from}" erroronmissingdir="false">
-        <selector refid="for-users" />
+        <or>
+          <selector refid="for-users" />
+          <selector refid="record-with-nested-type" />
+        </or>
       </fileset>
     </copy>
     <pathconvert property="internal" pathsep="," dirsep="/">
