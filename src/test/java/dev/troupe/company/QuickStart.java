@@ -1,7 +1,5 @@
 package dev.troupe.company;
 
-import static dev.troupe.testing.TimeFactor.dilated;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +27,7 @@ import org.rocksdb.util.Environment;
  */
 public final class QuickStart {
 
-  private static final long LIMIT_SECONDS = dilated(Duration.ofMinutes(2)).toSeconds();
+  private static final long LIMIT_SECONDS = Cli.LIMIT.toSeconds();
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
 

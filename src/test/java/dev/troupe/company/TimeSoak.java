@@ -73,7 +73,7 @@ class TimeSoak {
                 .toList());
       }
       assertThat(store.read("DBSIZE")).isEqualTo(30_000L);
-      Await.pause(Duration.ofMillis(due - 60 - System.currentTimeMillis()));
+      Await.pause(Duration.ofMillis(Math.max(0, due - 60 - System.currentTimeMillis())));
       store.write("SET", "last", "1", "PX", "60");
       Await.pause(Duration.ofMillis(62));
       long asked = System.nanoTime();
