@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.xa.PGXADataSource;
 
 @Tag("slow")
+@Tag("client")
+@Tag("processes")
 class XaPostgresTest extends XaContract {
   private static final int MOST_PREPARED = 200;
 

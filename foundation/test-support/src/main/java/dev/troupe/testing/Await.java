@@ -93,7 +93,7 @@ public final class Await {
     }
   }
 
-  /** What to throw for an interrupt, by which JUnit ends a test that is out of time. */
+  /** Turns an interrupt, by which JUnit ends a test that is out of time, into a failure. */
   public static AssertionError interrupted(InterruptedException e) {
     Thread.currentThread().interrupt();
     return new AssertionError("interrupted", e);

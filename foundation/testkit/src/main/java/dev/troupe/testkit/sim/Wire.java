@@ -56,7 +56,7 @@ final class Wire {
   boolean carriesActorRef(Packed packed) {
     byte[] bytes = packed.bytes();
     int length = ownPath.length;
-    // Horspool's search, as a look at each byte took a sixth of a file system's simulation.
+    // Horspool's search, because simulated file systems send many large messages.
     for (int end = length; end <= bytes.length; end += skips[bytes[end - 1] & 0xff]) {
       if (bytes[end - 1] == ownPath[length - 1]
           && Arrays.equals(bytes, end - length, end, ownPath, 0, length)) {
