@@ -42,8 +42,8 @@ public final class ClusterRaft implements Extension {
    * Starts this member's part, without waiting for the cluster. Call it at the start of every
    * voter, and on each other member that asks. A further call returns the same reference.
    *
-   * @throws IllegalArgumentException if the first state cannot be serialized, or if another
-   *     instance of that name was started here
+   * @throws IllegalArgumentException if the first state does not survive its serializer, or if
+   *     another instance of that name was started here
    */
   public RaftRef init(RaftBehavior<?> behavior) {
     Started first =

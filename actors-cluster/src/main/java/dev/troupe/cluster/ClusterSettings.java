@@ -61,6 +61,11 @@ public record ClusterSettings(
     return voters.containsKey(name);
   }
 
+  /** Whether the application has {@code include "troupe-cluster"}. */
+  static boolean isIncluded(Config config) {
+    return !config.getString("troupe.masters.journal-plugin").isEmpty();
+  }
+
   static boolean hasUsedFolder(Config config) {
     return Files.isDirectory(Path.of(config.getString(SECTION + "data"), FOLDER));
   }
@@ -78,7 +83,7 @@ public record ClusterSettings(
   /** Reads and checks the settings, locks the folder, and notes there what must not change. */
   static ClusterSettings of(ActorSystem<?> system) throws IOException {
     Config config = system.settings().config();
-    if (config.getString("troupe.masters.journal-plugin").isEmpty()) {
+    if (!isIncluded(config)) {
       throw new ConfigException.Generic(
           "the configuration lacks the line: include \"troupe-cluster\"");
     }

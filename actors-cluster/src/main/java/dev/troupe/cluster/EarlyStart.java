@@ -30,8 +30,9 @@ public final class EarlyStart extends AbstractExtensionId<Extension>
     if (config.getString("pekko.persistence.journal.plugin").equals("troupe.journal")) {
       ApplicationSettings.requireFolders(config);
     }
+    // Only the include is a wish for a node: a test kit sets the folder for any application.
     boolean hasFolder = !config.getString(ClusterSettings.SECTION + "data").isBlank();
-    if (hasFolder && system.settings().HasCluster()) {
+    if (ClusterSettings.isIncluded(config) && hasFolder && system.settings().HasCluster()) {
       if (AutoStart.isWanted(config)) {
         ClusterNode.get(system).startJournal();
       } else {

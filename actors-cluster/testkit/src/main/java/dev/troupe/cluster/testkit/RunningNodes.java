@@ -27,8 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.cluster.typed.Cluster;
-import org.apache.pekko.cluster.typed.Down;
+import org.apache.pekko.cluster.Cluster;
 
 /** The nodes of one run of a {@link TroupeCluster}, and the cuts between them. */
 final class RunningNodes {
@@ -190,10 +189,11 @@ final class RunningNodes {
   private void downThoseThatEnded() {
     List<RealNode> ended = cluster.nodes().stream().filter(node -> !node.isUp()).toList();
     for (RealNode node : up().toList()) {
+      // The typed API passes a Down on later, when it may hit the next life at that address.
       Cluster view = Cluster.get(node.system());
       for (var member : view.state().getMembers()) {
         if (ended.stream().anyMatch(gone -> gone.address().equals(member.address()))) {
-          view.manager().tell(new Down(member.address()));
+          view.down(member.address());
         }
       }
     }
