@@ -115,6 +115,7 @@
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/task/packing/PackedFormat.java</include>
         <include>actors-mapreduce/src/test/java/dev/troupe/mapreduce/example/Readings.java</include>
         <include>actors-raft-journal/sim/src/test/resources/mutants.txt</include>
+        <include>actors-raft/sim/src/test/java/dev/troupe/raft/example/Holds.java</include>
         <include>actors-raft/sim/src/test/java/dev/troupe/raft/example/StockMachine.java</include>
         <include>actors-raft/sim/src/test/resources/mutants.txt</include>
         <include>actors-raft/src/test/java/dev/troupe/raft/example/Listen.java</include>

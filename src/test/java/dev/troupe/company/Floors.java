@@ -107,6 +107,7 @@ final class Floors {
               "zookeeper",
               "zookeeper-sim",
               "shards",
+              "tx",
               "2pc-sim",
               "raft-sim",
               "replicated",

@@ -29,11 +29,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The client's side of one attempt: it gathers writes, takes their locks, and asks for the commit.
  */
 final class Attempt implements Transaction {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
 
   /** The part of one participant. A value of null deletes. */
   private static final class Part {
@@ -58,10 +62,14 @@ final class Attempt implements Transaction {
    */
   private final CompletableFuture<Void> answered = new CompletableFuture<>();
 
+  private final BodyStages stages = new BodyStages();
+
   private int unanswered = 1;
   private long bytes;
   private boolean closed;
+  private boolean committing;
   private boolean cancelled;
+  private volatile boolean bodyHasEnded;
 
   /** The first of an entity. It holds even if the body catches it, or does not wait for it. */
   private TxException refusal;
@@ -79,14 +87,15 @@ final class Attempt implements Transaction {
 
   @Override
   public CompletionStage<SortedMap<String, byte[]>> scan(Site participant, String from, String to) {
-    return read(participant, new KeyRange(from, to), false);
+    return stages.of(read(participant, new KeyRange(from, to), false));
   }
 
   @Override
   public synchronized CompletionStage<Optional<byte[]>> getForUpdate(Site participant, String key) {
     part(participant).locked.add(key);
-    return read(participant, KeyRange.of(key), true)
-        .thenApply(rows -> Optional.ofNullable(rows.get(key)));
+    return stages.of(
+        read(participant, KeyRange.of(key), true)
+            .thenApply(rows -> Optional.ofNullable(rows.get(key))));
   }
 
   private synchronized CompletionStage<SortedMap<String, byte[]>> read(
@@ -132,7 +141,33 @@ final class Attempt implements Transaction {
   }
 
   @Override
-  public synchronized CompletionStage<Void> enlist(Site resource) {
+  public CompletionStage<Void> enlist(Site resource) {
+    return stages.of(join(resource));
+  }
+
+  /** Makes the stage of a call, with all that the body derives from it, a part of the attempt. */
+  <T> CompletionStage<T> including(CompletionStage<T> call) {
+    return stages.of(call);
+  }
+
+  /** Runs the body, and waits for the stages that it has left behind, unless a call fails first. */
+  <T> CompletionStage<T> play(Function<Transaction, CompletionStage<T>> body) {
+    // Derived from the body's own stage, the wait would wait for itself.
+    return CompletableFuture.<Transaction>completedFuture(this)
+        .thenCompose(body)
+        .thenCompose(this::afterBody);
+  }
+
+  private <T> CompletionStage<T> afterBody(T result) {
+    bodyHasEnded = true;
+    return stages.ended().applyToEither(answered, none -> result);
+  }
+
+  boolean hasBodyEnded() {
+    return bodyHasEnded;
+  }
+
+  synchronized CompletionStage<Void> join(Site resource) {
     part(resource).resource = true;
     return ask(resource, caller -> new Lock(caller, id, List.of())).thenRun(() -> {});
   }
@@ -174,9 +209,21 @@ final class Attempt implements Transaction {
 
   private Part part(Site site) {
     if (closed) {
-      throw new IllegalStateException("the transaction " + id + " has ended");
+      throw lateCall(site);
     }
     return parts.computeIfAbsent(site, any -> new Part());
+  }
+
+  /** It is logged too, because the caller is most likely a stage that nobody looks at. */
+  private IllegalStateException lateCall(Site site) {
+    IllegalStateException late =
+        new IllegalStateException(
+            "the transaction %s has ended before this call to %s: return a stage that waits for it"
+                .formatted(id, site.id()));
+    if (committing && !cancelled && !answered.completeExceptionally(late)) {
+      LOG.error("a call comes too late to be committed", late);
+    }
+    return late;
   }
 
   private CompletionStage<Granted> ask(Site site, Function<Caller, Request> request) {
@@ -219,6 +266,7 @@ final class Attempt implements Transaction {
   /** All locks come before the timestamp, and before any participant may free its own. */
   synchronized CompletionStage<?> commit() {
     closed = true;
+    committing = true;
     parts.forEach(
         (site, part) -> {
           List<String> keys =

@@ -41,7 +41,7 @@ public final class Entities<S, C> {
    * TxException.Reason#REFUSED}, and so does the transaction, whatever its body does.
    *
    * @return the state after the change
-   * @throws IllegalArgumentException if the change has no serializer
+   * @throws IllegalArgumentException if the change has no serializer, or does not survive it
    */
   public CompletionStage<S> change(Transaction transaction, String entityId, C change) {
     return step(transaction, entityId, Payload.of(serialization, Objects.requireNonNull(change)));
@@ -51,21 +51,20 @@ public final class Entities<S, C> {
     if (!(transaction instanceof Attempt attempt)) {
       throw new IllegalArgumentException("not the Transaction that `run` has given to the body");
     }
-    return attempt
-        .change(Site.ofEntity(type, EntityKey.of(entityId)), entityId, change)
-        .thenApply(state -> state.open(serialization));
+    return attempt.including(
+        attempt
+            .change(Site.ofEntity(type, EntityKey.of(entityId)), entityId, change)
+            .thenApply(state -> state.open(serialization)));
   }
 
   /** Runs at the entity. The state is null before its first commit, and the change for a read. */
   Payload after(String entityId, Payload state, Payload change) {
+    S before = state == null ? firstState(entityId) : state.open(serialization);
     if (state != null && change == null) {
       return state;
     }
-    S before = state == null ? firstState(entityId) : state.open(serialization);
     S next = change == null ? before : rule.apply(before, change.open(serialization));
-    Payload written = write(next);
-    written.open(serialization); // a state that cannot be read again would end the entity for good
-    return written;
+    return write(next);
   }
 
   /** A copy, since the rule may change a shared object. A mere "none yet" needs no serializer. */

@@ -1,14 +1,25 @@
 package dev.troupe.tx;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.raft.typed.FieldSums;
+import dev.troupe.raft.typed.RoundTrip;
+import java.util.List;
+import java.util.Map;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
 
-/** An object of the application, as the serializer that it has bound in Pekko writes it. */
-record Payload(int serializer, String manifest, byte[] bytes) implements KryoMessage {
+/**
+ * An object of the application, as the serializer that it has bound in Pekko writes it.
+ *
+ * @param sums its {@link FieldSums}; empty before format 6
+ */
+@Growing
+record Payload(int serializer, String manifest, byte[] bytes, Map<String, Long> sums)
+    implements KryoMessage {
 
-  /** Throws an {@link IllegalArgumentException} if no serializer takes it. */
+  /** Throws an {@link IllegalArgumentException} unless a serializer gives it back unaltered. */
   static Payload of(Serialization serialization, Object value) {
     var bytes = serialization.serialize(value);
     if (bytes.isFailure()) {
@@ -18,18 +29,50 @@ record Payload(int serializer, String manifest, byte[] bytes) implements KryoMes
           bytes.failed().get());
     }
     Serializer serializer = serialization.findSerializerFor(value);
-    return new Payload(
-        serializer.identifier(), Serializers.manifestFor(serializer, value), bytes.get().clone());
+    Payload written =
+        new Payload(
+            serializer.identifier(),
+            Serializers.manifestFor(serializer, value),
+            bytes.get().clone(),
+            FieldSums.of(value));
+    try {
+      RoundTrip.requireAlike(value, written.read(serialization));
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      throw new IllegalArgumentException(
+          value.getClass().getName() + " is refused: " + e.getMessage(), e.getCause());
+    }
+    return written;
   }
 
-  /** A new object at each call, so that nobody changes what an entity keeps. */
+  /**
+   * A new object at each call, so that nobody changes what an entity keeps.
+   *
+   * @throws IllegalStateException if this version loses a field of it, and declares no migration
+   */
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
   <T> T open(Serialization serialization) {
+    Object value = read(serialization);
+    List<String> lost = sums.isEmpty() ? List.of() : FieldSums.lost(sums, FieldSums.of(value));
+    if (!lost.isEmpty() && !isMigrated(serialization, value)) {
+      throw new IllegalStateException(
+          ("this version loses or alters %s when it reads '%s' (to rename or drop a field, give"
+                  + " its serializer a migration)")
+              .formatted(String.join(", ", lost), manifest));
+    }
+    return (T) value;
+  }
+
+  private boolean isMigrated(Serialization serialization, Object value) {
+    Serializer now = serialization.findSerializerFor(value);
+    return now.identifier() != serializer || !Serializers.manifestFor(now, value).equals(manifest);
+  }
+
+  private Object read(Serialization serialization) {
     var value = serialization.deserialize(bytes.clone(), serializer, manifest);
     if (value.isFailure()) {
       throw new IllegalStateException(
           "the serializer " + serializer + " cannot read '" + manifest + "'", value.failed().get());
     }
-    return (T) value.get();
+    return value.get();
   }
 }

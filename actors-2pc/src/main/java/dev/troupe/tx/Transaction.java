@@ -3,7 +3,10 @@ package dev.troupe.tx;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** One attempt of a transaction. It reads its own writes, which stay here until it commits. */
+/**
+ * One attempt of a transaction. It reads its own writes, which stay here until it commits. Once it
+ * has ended, each call throws an {@link IllegalStateException}.
+ */
 public interface Transaction extends Reads {
 
   TxId id();

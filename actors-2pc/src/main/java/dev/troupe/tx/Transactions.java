@@ -71,8 +71,10 @@ public final class Transactions {
   }
 
   /**
-   * Runs the body once for each attempt, and commits when its stage completes. After a conflict it
-   * backs off and tries again, within {@code troupe.tx.time-limit}. The body must not block.
+   * Runs the body once for each attempt, and commits when its stage, its calls and all stages
+   * derived from those have completed. A failure among them that nobody handles aborts it. After a
+   * conflict it backs off and tries again, within {@code troupe.tx.time-limit}. The body must not
+   * block.
    *
    * @return the body's result; or what the body has thrown, or a {@link TxException}
    */
@@ -80,7 +82,12 @@ public final class Transactions {
     return retried(
         (id, deadline) -> {
           Attempt attempt = new Attempt(calls, id, deadline);
-          return within(deadline, () -> body.apply(attempt))
+          Supplier<String> late =
+              () ->
+                  attempt.hasBodyEnded()
+                      ? ", waiting for a stage that its body did not return"
+                      : "";
+          return within(deadline, () -> attempt.play(body), late)
               .exceptionallyCompose(thrown -> attempt.fail(TxException.unwrap(thrown)))
               .thenCompose(result -> attempt.commit().thenApply(done -> result))
               .whenComplete(
@@ -98,7 +105,11 @@ public final class Transactions {
             calls
                 .ask(setup.coordinator(), deadline, Ticket.class, GetTimestamp::new)
                 .thenCompose(
-                    now -> within(deadline, () -> body.apply(snapshot(now.number(), deadline)))));
+                    now ->
+                        within(
+                            deadline,
+                            () -> body.apply(snapshot(now.number(), deadline)),
+                            () -> "")));
   }
 
   /** What a site cannot end by itself; transactions that are just being decided, too. */
@@ -139,7 +150,8 @@ public final class Transactions {
   }
 
   /** A request that is late tells which site is, so the body's own limit comes after that. */
-  private <T> CompletionStage<T> within(long deadline, Supplier<CompletionStage<T>> body) {
+  private <T> CompletionStage<T> within(
+      long deadline, Supplier<CompletionStage<T>> body, Supplier<String> why) {
     CompletableFuture<T> result =
         CompletableFuture.completedFuture(body).thenComposeAsync(Supplier::get, calls.executor());
     Duration left =
@@ -154,7 +166,8 @@ public final class Transactions {
                     result.completeExceptionally(
                         new TxException(
                             Reason.TIMED_OUT,
-                            "the transaction was open for longer than troupe.tx.time-limit")),
+                            "the transaction was open for longer than troupe.tx.time-limit"
+                                + why.get())),
                 system.executionContext());
     return result.whenComplete((value, failure) -> limit.cancel());
   }

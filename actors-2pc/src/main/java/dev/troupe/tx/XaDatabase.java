@@ -54,9 +54,16 @@ public final class XaDatabase implements Resource {
 
   /** Enlists the database, and runs statements. If they fail, the transaction cannot commit. */
   public <T> CompletionStage<T> execute(Transaction transaction, Statements<T> statements) {
-    TxId id = transaction.id();
-    CompletionStage<Void> enlisted = transaction.enlist(site);
-    boolean isFirst = !(transaction instanceof Attempt attempt && attempt.usesSeveralSites());
+    if (transaction instanceof Attempt attempt) {
+      CompletionStage<Void> enlisted = attempt.join(site);
+      return attempt.including(
+          execute(attempt.id(), enlisted, !attempt.usesSeveralSites(), statements));
+    }
+    return execute(transaction.id(), transaction.enlist(site), true, statements);
+  }
+
+  private <T> CompletionStage<T> execute(
+      TxId id, CompletionStage<Void> enlisted, boolean isFirst, Statements<T> statements) {
     executing.merge(id, 1, Integer::sum);
     return enlisted
         .thenCompose(done -> runInOrder(id, isFirst, statements))

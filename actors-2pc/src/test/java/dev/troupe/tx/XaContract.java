@@ -217,6 +217,20 @@ abstract class XaContract {
   }
 
   @Test
+  void statementsThatTheBodyDoesNotReturnAreCommittedWithTheOthers() throws Exception {
+    Shop shop = start(source());
+    shop.transactions
+        .run(
+            tx ->
+                shop.execute(tx, SALE)
+                    .thenAccept(
+                        done -> shop.execute(tx, SALE).thenRun(() -> shop.execute(tx, SALE))))
+        .toCompletableFuture()
+        .join();
+    assertQuietWithSales(shop, 3);
+  }
+
+  @Test
   void aSecondCopyShowsTheBranchOfTheFirstAndLeavesItAlone() throws Exception {
     Shop first = startWithDecidedSale(new CompletableFuture<>());
     crash(first);

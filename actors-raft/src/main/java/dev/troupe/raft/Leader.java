@@ -144,7 +144,7 @@ final class Leader extends Role {
         unappliedBytes() > me.settings().maxUncommittedBytes()
             || me.isBehind()
             || me.setup().share().isSpent();
-    if (busy || transfer.isUnderWay() || diverged.holds() || leaving.takeTheMajority()) {
+    if (busy || holdsCommands()) {
       streams.refuse(frame);
       me.divergence().explainTo(frame.client());
       refuse(frame, busy ? Refusal.BUSY : Refusal.NOT_LEADER);
@@ -156,6 +156,10 @@ final class Leader extends Role {
     batch.add(frame, stamp(), me.log().lastIndex());
     sayWhatItHolds();
     scheduleFlush();
+  }
+
+  private boolean holdsCommands() {
+    return transfer.isUnderWay() || diverged.holds() || leaving.takeTheMajority();
   }
 
   private void sayWhatItHolds() {
@@ -395,12 +399,16 @@ final class Leader extends Role {
     change.step();
     change.admitStorages();
     speculation.onHeartbeat();
+    if (me.speculates() && isDrained()) {
+      deadlines.start(); // for one that was held
+    }
     diverged.step();
     transfer.step();
   }
 
   private void onDeadline() {
-    if (deadlines.isDue()) {
+    // A behavior's timers are commands, and wait like the others.
+    if (deadlines.isDue() && !(me.speculates() && holdsCommands())) {
       batch.add(Entry.tick(me.state().term(), stamp())); // once applied, the next deadline is known
       scheduleFlush();
     }

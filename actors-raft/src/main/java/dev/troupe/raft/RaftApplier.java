@@ -4,6 +4,7 @@ import dev.troupe.journal.DiskJobs;
 import dev.troupe.raft.ClientMessage.Outcome;
 import dev.troupe.raft.Proposals.Waiter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -139,9 +141,16 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   }
 
   static Behavior<Command> create(RaftSetup setup, Parent member) {
-    return Behaviors.withStash(
-        Integer.MAX_VALUE, // no more than the mailbox would hold: the member has bounds for both
-        stash -> Behaviors.setup(context -> new RaftApplier(context, stash, setup, member)));
+    Behavior<Command> applier =
+        Behaviors.withStash(
+            Integer
+                .MAX_VALUE, // no more than the mailbox would hold: the member has bounds for both
+            stash -> Behaviors.setup(context -> new RaftApplier(context, stash, setup, member)));
+    return setup.observer().breaksDisks()
+        ? Behaviors.supervise(applier)
+            .onFailure(
+                UncheckedIOException.class, SupervisorStrategy.stop().withLoggingEnabled(false))
+        : applier;
   }
 
   @Override

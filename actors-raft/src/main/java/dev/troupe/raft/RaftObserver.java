@@ -28,6 +28,11 @@ interface RaftObserver {
   /** The member stops now, and is not started again. */
   default void stopped(String member, String why) {}
 
+  /** Whether the observer makes the disk fail, so that a failed read is no news for the log. */
+  default boolean breaksDisks() {
+    return false;
+  }
+
   /** The member has a {@link SpeculativeMachine}. */
   default void speculates(String member) {}
 

@@ -60,12 +60,13 @@ final class Speculation {
     }
     underWay = false;
     if (result.firstIndex() != me.log().lastIndex() + 1) {
-      abandon(); // a configuration has taken their place; they are run again behind it
+      abandon(); // they are run again: a configuration has their place, or the machine wants it
       return;
     }
     unchecked = result.unchecked();
     if (!result.entries().isEmpty()) {
-      batch.take(result.taken(), result.firstIndex() + 1, proposals);
+      long end = result.firstIndex() + result.entries().size();
+      batch.take(result.taken(), end - result.taken(), proposals);
       append.accept(Entries.of(result.entries()));
       uncommitted.add(new Span(result.firstIndex(), me.log().lastIndex()));
     }

@@ -29,7 +29,13 @@ public interface SpeculativeMachine extends StateMachine {
   }
 
   /** Runs a command that is to stand at this index, after all that were speculated before. */
-  Execution speculate(long index, byte[] command);
+  Execution speculate(long index, long timeMillis, byte[] command);
+
+  /** Likewise runs the command of the timer at the {@link #nextDeadline}, which has come. */
+  Execution fireTimer(long index, long timeMillis);
+
+  /** Precedes {@link #outcomes}. False if the batch is to be abandoned, and run once more. */
+  boolean confirmBatch();
 
   /** Ends a batch, and returns its outcomes for the entry before its first one. */
   byte[] outcomes(long index);

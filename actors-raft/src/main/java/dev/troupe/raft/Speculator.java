@@ -33,11 +33,14 @@ final class Speculator {
    * Answers a {@link Speculate}.
    *
    * @param taken how many of the offered entries were run
-   * @param entries to be appended in their place
+   * @param entries to be appended in their place, which begin with the outcomes and the firings
    * @param unchecked the log still lacks the fingerprint of the state after them
    */
   record Speculated(long term, long firstIndex, int taken, List<Entry> entries, boolean unchecked)
       implements Role.Task {
+    /** The first index of a batch that has to be run again. */
+    static final long NOWHERE = 0;
+
     @Override
     public void at(Role role) {
       role.onSpeculated(this);
@@ -137,21 +140,44 @@ final class Speculator {
       sessionsAhead = sessions.copy();
     }
     machine.acceptChanges(false);
-    List<Entry> entries = new ArrayList<>();
+    List<Entry> entries = fireTimers(batch, start);
+    int fired = entries.size();
     for (Entry entry : batch.entries()) {
+      if (machine.nextDeadline() <= entry.timeMillis()) {
+        break; // the next batch begins with that timer
+      }
       entries.add(speculate(batch.firstIndex() + 1 + entries.size(), entry));
       if (now() - start > BATCH_NANOS) {
         break;
       }
     }
-    int taken = entries.size();
+    if (!machine.confirmBatch()) {
+      member.tell(new Speculated(batch.term(), Speculated.NOWHERE, 0, List.of(), true));
+      return;
+    }
+    int taken = entries.size() - fired;
     byte[] outcomes = machine.outcomes(batch.firstIndex());
-    if (taken > 0 || !machine.isUnchecked()) {
+    if (!entries.isEmpty() || !machine.isUnchecked()) {
       entries.add(0, Entry.outcomes(batch.term(), batch.timeMillis(), outcomes));
     }
     workNanos += now() - start;
     member.tell(
         new Speculated(batch.term(), batch.firstIndex(), taken, entries, machine.isUnchecked()));
+  }
+
+  /** Each firing is a command in the log, so it happens once, whoever leads. */
+  private List<Entry> fireTimers(Speculate batch, long start) {
+    List<Entry> fired = new ArrayList<>();
+    long time = batch.timeMillis();
+    int room = setup.settings().maxAppendBytes();
+    while (machine.nextDeadline() <= time && room > 0 && now() - start <= BATCH_NANOS) {
+      byte[] command = machine.fireTimer(batch.firstIndex() + 1 + fired.size(), time).command();
+      Entry entry =
+          new Entry(batch.term(), time, Entry.Kind.COMMAND, Call.NO_SESSION, 0, 0, command);
+      fired.add(entry);
+      room -= entry.bytes();
+    }
+    return fired;
   }
 
   private Entry speculate(long index, Entry entry) {
@@ -163,13 +189,15 @@ final class Speculator {
       return entry;
     }
     if (entry.session() == Call.NO_SESSION) {
-      return entry.withCommand(machine.speculate(index, entry.command()).command());
+      return entry.withCommand(
+          machine.speculate(index, entry.timeMillis(), entry.command()).command());
     }
     byte[][] command = {entry.command()};
     sessionsAhead.execute(
         entry,
         () -> {
-          SpeculativeMachine.Execution execution = machine.speculate(index, entry.command());
+          SpeculativeMachine.Execution execution =
+              machine.speculate(index, entry.timeMillis(), entry.command());
           command[0] = execution.command();
           return execution.reply();
         });

@@ -126,6 +126,15 @@ public final class TxDatabase implements Database {
                   enough
                       ? entities.change(tx, transfer.to(), credit).thenApply(to -> true)
                       : CompletableFuture.completedFuture(false));
+    } else if (tx.id().random() % 4 == 0) { // a body that does not return its credit's stage
+      return add(tx, transfer.from(), -transfer.amount())
+          .thenApply(
+              enough -> {
+                if (enough) {
+                  add(tx, transfer.to(), transfer.amount());
+                }
+                return enough;
+              });
     }
     return tx.getForUpdate(siteOf(transfer.from()), transfer.from())
         .thenCombine(

@@ -70,6 +70,11 @@ final class Exercise implements RaftObserver {
   }
 
   @Override
+  public boolean breaksDisks() {
+    return true;
+  }
+
+  @Override
   public void recovered(String member, RaftState state) {
     diskFailures += recovering.remove(member) ? 0 : 1;
     leading.remove(member);

@@ -24,14 +24,18 @@ final class FailureWatch {
     return violation;
   }
 
-  /** As {@link Raft#supervised}, with this watch between the member and its supervisor. */
+  /**
+   * As {@link Raft#supervised}, with this watch between the member and its supervisor. That logs
+   * nothing: a failure is an injected fault, or fails the run.
+   */
   Behavior<RaftNode.Command> supervised(RaftSetup setup, RaftSettings settings) {
     return Behaviors.supervise(
             Behaviors.intercept(() -> new Interceptor(setup.self()), RaftNode.create(setup)))
         .onFailure(
             Exception.class,
             SupervisorStrategy.restartWithBackoff(
-                settings.storage().minBackoff(), settings.storage().maxBackoff(), 0.0));
+                    settings.storage().minBackoff(), settings.storage().maxBackoff(), 0.0)
+                .withLoggingEnabled(false));
   }
 
   private void failed(String who, Throwable failure) {

@@ -5,6 +5,7 @@ import dev.troupe.raft.typed.SimulatedScenario;
 import dev.troupe.testkit.judge.Model;
 import dev.troupe.testkit.sim.Sim;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +15,14 @@ final class ScenarioSubject implements WorkloadRun.Subject {
   private final Sim sim;
   private final SimulatedScenario scenario;
   private final Optional<RollingUpgrade> upgrade;
-  private final List<WatchedSpeculation.Run> runs = new ArrayList<>();
+  private final WorkloadRun run;
+  private final WatchedSpeculation.Shared shared;
 
   ScenarioSubject(WorkloadRun run, BehaviorScenario<?> tested) {
+    this.run = run;
     this.sim = run.world.sim;
+    this.shared =
+        new WatchedSpeculation.Shared(new ArrayList<>(), new HashMap<>(), new TimerWatch(sim));
     this.scenario = new SimulatedScenario(sim, tested);
     run.world.losesDisks = !scenario.upgrades();
     this.upgrade =
@@ -28,7 +33,8 @@ final class ScenarioSubject implements WorkloadRun.Subject {
 
   @Override
   public StateMachine machine(String node, WatchedMachine.Watcher watcher) {
-    return new WatchedSpeculation(sim, scenario, versionOf(node), runs, watcher);
+    return new WatchedSpeculation(
+        sim, scenario, versionOf(node), shared, watcher, firing -> run.addFiring(node, firing));
   }
 
   @Override
@@ -40,10 +46,21 @@ final class ScenarioSubject implements WorkloadRun.Subject {
     return upgrade.map(it -> it.versionOf(node)).orElse(0);
   }
 
-  /** Two versions are no single model; {@link WatchedSpeculation} checks their states. */
+  /** Without one, {@link WatchedSpeculation} still checks the states. */
   @Override
   public Optional<Model<?>> model() {
-    return scenario.upgrades() ? Optional.empty() : Optional.of(scenario.model());
+    return scenario.model();
+  }
+
+  @Override
+  public Object inputOf(int call, Object request) {
+    Long time = shared.times().get(call);
+    return time == null ? request : scenario.stamped(request, time);
+  }
+
+  @Override
+  public Optional<TimerWatch> timers() {
+    return Optional.of(shared.timers());
   }
 
   @Override

@@ -135,6 +135,7 @@ public final class StateMachineSimulation implements Simulation<RunReport> {
       }
       Runnable playFaults = () -> faults.accept(run.world, settings.faults());
       tested.upgrade().ifPresentOrElse(it -> it.during(settings.faults(), playFaults), playFaults);
+      tested.timers().ifPresent(TimerWatch::skipToLastTimer);
       run.world.sim.runFor(settings.quiet());
       return run.finish();
     }

@@ -9,6 +9,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * Stands before a behavior's machine as {@link WatchedMachine} does, and checks that it serves only
@@ -19,6 +21,13 @@ final class WatchedSpeculation implements SpeculativeMachine {
   /** A leader's run of one command. */
   record Run(int version, Object after, byte[] reply) {}
 
+  /**
+   * What all members of a simulation share.
+   *
+   * @param times the log time of each applied command, by its number
+   */
+  record Shared(List<Run> runs, Map<Integer, Long> times, TimerWatch timers) {}
+
   private static final byte SPECULATED = 1;
   private static final int HEADER = 1 + 2 * Integer.BYTES;
   private static final int NO_RUN = -1;
@@ -28,40 +37,68 @@ final class WatchedSpeculation implements SpeculativeMachine {
   private final int version;
   private final SpeculativeMachine machine;
   private final List<Run> runs;
+  private final Shared shared;
   private final WatchedMachine.Watcher watcher;
+  private final ToIntFunction<SimRequest> firings;
   private int applied = NO_RUN;
   private int latest = NO_RUN; // applied or speculated
 
   /**
-   * @param runs shared by all members
+   * @param firings enters a timer's command among the calls, and returns its number
    */
   WatchedSpeculation(
       Sim sim,
       SimulatedScenario scenario,
       int version,
-      List<Run> runs,
-      WatchedMachine.Watcher watcher) {
+      Shared shared,
+      WatchedMachine.Watcher watcher,
+      ToIntFunction<SimRequest> firings) {
     this.sim = sim;
     this.scenario = scenario;
     this.version = version;
     this.machine = scenario.machine(version);
-    this.runs = runs;
+    this.runs = shared.runs();
+    this.shared = shared;
+    this.firings = firings;
     this.watcher = watcher;
   }
 
   @Override
-  public Execution speculate(long index, byte[] command) {
+  public Execution speculate(long index, long timeMillis, byte[] command) {
     if (command[0] != WatchedMachine.NUMBERED) {
       return new Execution(command, new byte[0]);
     }
     requireStateOf(latest);
     Execution own =
         machine.speculate(
-            index, Arrays.copyOfRange(command, WatchedMachine.HEADER, command.length));
+            index, timeMillis, Arrays.copyOfRange(command, WatchedMachine.HEADER, command.length));
+    return numbered(ByteBuffer.wrap(command).getInt(1), own);
+  }
+
+  @Override
+  public long nextDeadline() {
+    return shared.timers().isStopped() ? Long.MAX_VALUE : machine.nextDeadline();
+  }
+
+  @Override
+  public Execution fireTimer(long index, long timeMillis) {
+    requireStateOf(latest);
+    SimRequest request = scenario.nextFiring(version, machine);
+    Execution own = machine.fireTimer(index, timeMillis);
+    scenario.onFiring(version, request, own.command());
+    return numbered(firings.applyAsInt(request), own);
+  }
+
+  @Override
+  public boolean confirmBatch() {
+    return machine.confirmBatch();
+  }
+
+  private Execution numbered(int call, Execution own) {
     latest = runs.size();
     runs.add(new Run(version, scenario.stateOf(version, machine), own.reply()));
     ByteBuffer frame = ByteBuffer.allocate(HEADER + own.command().length);
-    frame.put(SPECULATED).put(command, 1, Integer.BYTES).putInt(latest).put(own.command());
+    frame.put(SPECULATED).putInt(call).putInt(latest).put(own.command());
     return new Execution(frame.array(), own.reply());
   }
 
@@ -82,14 +119,22 @@ final class WatchedSpeculation implements SpeculativeMachine {
     if (!scenario.upgrades() && !Arrays.equals(own, run.reply())) {
       sim.found("same reply", "two members differ in their reply to entry " + index);
     }
-    watcher.applied(ByteBuffer.wrap(command).getInt(1), index, run.reply());
+    int call = ByteBuffer.wrap(command).getInt(1);
+    shared.times().put(call, timeMillis);
+    shared.timers().applied(index, machine.nextDeadline(), scenario.lastDeadline(machine));
+    watcher.applied(call, index, run.reply());
     return run.reply();
   }
 
   @Override
   public byte[] query(byte[] query) {
+    return query(query, 0);
+  }
+
+  @Override
+  public byte[] query(byte[] query, long timeMillis) {
     requireStateOf(applied);
-    return machine.query(query);
+    return machine.query(query, timeMillis);
   }
 
   private void requireStateOf(int run) {

@@ -9,9 +9,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** One request of a {@link SimWorkload}: what its client was told, and what the members did. */
 final class WorkloadCall extends Call {
+
+  /** Stands for the client where a timer has fired. */
+  static final String TIMER = "timer";
 
   private record Reply(byte[] bytes, Duration at) {}
 
@@ -21,6 +25,7 @@ final class WorkloadCall extends Call {
   private final String client;
   private final SimNode node;
   private final int life;
+  private final int number;
   private final SimRequest request;
   private final Duration began;
   private Execution first;
@@ -37,6 +42,7 @@ final class WorkloadCall extends Call {
     this.client = client;
     this.node = node;
     this.life = node.lives();
+    this.number = number;
     this.request = request;
     this.began = sim.now();
   }
@@ -45,8 +51,12 @@ final class WorkloadCall extends Call {
     return told != null;
   }
 
+  boolean isFiring() {
+    return client.equals(TIMER);
+  }
+
   boolean isUnderWay() {
-    return told == null && failure == null && node.isUp() && node.lives() == life;
+    return !isFiring() && told == null && failure == null && node.isUp() && node.lives() == life;
   }
 
   void passReplyTo(SimWorkload workload) {
@@ -80,14 +90,14 @@ final class WorkloadCall extends Call {
    * A command whose reply was lost counts with the reply that the state machine gave. So no outcome
    * is unknown, and the judge's search stays short.
    */
-  void addTo(History history) {
+  void addTo(History history, BiFunction<Integer, Object, Object> inputOf) {
     if (first != null && failure != null && failure.certainlyNotExecuted()) {
       throw sim.failure("honest failure", request.input() + " failed as not executed, but was");
     }
     Reply reply = told == null && first != null ? first.reply() : told;
     if (reply != null) {
       history
-          .invoke(client, request.key(), request.input(), began.toNanos())
+          .invoke(client, request.key(), inputOf.apply(number, request.input()), began.toNanos())
           .ok(decode(reply.bytes()), reply.at().toNanos());
     }
   }

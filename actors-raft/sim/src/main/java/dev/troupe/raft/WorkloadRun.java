@@ -41,6 +41,15 @@ final class WorkloadRun implements AutoCloseable {
       return Optional.empty();
     }
 
+    default Optional<TimerWatch> timers() {
+      return Optional.empty();
+    }
+
+    /** The model's input for the call of this number. */
+    default Object inputOf(int call, Object request) {
+      return request;
+    }
+
     /** Gets each request's input with its output, in the order in which they took effect. */
     default void judge(List<Map.Entry<Object, Object>> outputs) {}
 
@@ -156,17 +165,27 @@ final class WorkloadRun implements AutoCloseable {
     clients.add(world.sim.events(name, pace, client::ask));
   }
 
+  /** Enters the command of a timer, for which no client waits, and returns its number. */
+  int addFiring(String node, SimRequest request) {
+    calls.add(
+        new WorkloadCall(
+            world.sim, WorkloadCall.TIMER, world.sim.node(node), calls.size(), request));
+    return calls.size() - 1;
+  }
+
   /** Lets the group settle, compares the members' states, and judges the replies. */
   RunReport finish() {
     clients.forEach(Cancellable::cancel);
     world.sim.runUntil(
         "every call has ended", () -> calls.stream().noneMatch(WorkloadCall::isUnderWay), PATIENCE);
+    subject.timers().ifPresent(TimerWatch::skipToLastTimer);
     subject.upgrade().ifPresent(RollingUpgrade::awaitTakeover);
     world.sim.runUntil("the group commits", () -> world.properties.committedIndex() > 0, PATIENCE);
+    subject.timers().ifPresent(TimerWatch::awaitFirings);
     Exercised exercised = world.exercised();
     world.finish();
     History history = new History();
-    calls.forEach(call -> call.addTo(history));
+    calls.forEach(call -> call.addTo(history, subject::inputOf));
     Optional<String> violation =
         subject.model().flatMap(model -> Linearizability.violation(history, model));
     if (violation.isPresent()) {
@@ -174,7 +193,8 @@ final class WorkloadRun implements AutoCloseable {
     }
     subject.judge(WorkloadCall.outputs(calls));
     int answered = (int) calls.stream().filter(WorkloadCall::isAnswered).count();
-    return RunReport.of(world, calls.size(), answered, exercised);
+    int asked = (int) calls.stream().filter(call -> !call.isFiring()).count();
+    return RunReport.of(world, asked, answered, exercised);
   }
 
   @Override

@@ -14,10 +14,14 @@ interface Codec {
     return false;
   }
 
-  /** Reads the bytes back, because a stored value that nobody can read would stop the group. */
-  default byte[] writeChecked(Object value) {
+  /** Reads the bytes back, and demands that a {@link RoundTrip} finds the value unaltered. */
+  default byte[] writeAlike(Object value, RoundTrip.Use use) {
     byte[] bytes = write(value);
-    var unused = read(bytes);
+    RoundTrip.requireAlike(value, read(bytes), use);
     return bytes;
+  }
+
+  default byte[] writeAlike(Object value) {
+    return writeAlike(value, RoundTrip.Use.KEPT);
   }
 }

@@ -41,9 +41,15 @@ final class Fingerprint {
     private static final long serialVersionUID = 1L;
   }
 
+  /** Sees each value of a reading, with its field and its hash. */
+  interface Observer {
+    void see(String field, Object value, long hash);
+  }
+
   private final boolean ordered;
   private final Optional<SortedMap<String, Long>> byField;
   private String field = "the state";
+  private Observer observer; // null for most readings
   private int depth;
   private long values;
   private long sumOfValues;
@@ -56,6 +62,12 @@ final class Fingerprint {
 
   static Fingerprint ofState() {
     return new Fingerprint(true, Optional.empty());
+  }
+
+  static Fingerprint ofState(Observer observer) {
+    Fingerprint reading = ofState();
+    reading.observer = observer;
+    return reading;
   }
 
   /** Ignores the order of lists, which a reply often takes from a set. */
@@ -107,6 +119,14 @@ final class Fingerprint {
   }
 
   private long hash(Object value, Type declared) {
+    long hash = read(value, declared);
+    if (observer != null) {
+      observer.see(field, value, hash);
+    }
+    return hash;
+  }
+
+  private long read(Object value, Type declared) {
     values++;
     if (value == null) {
       return 0;
@@ -181,7 +201,7 @@ final class Fingerprint {
     return sum;
   }
 
-  private static Type argument(Type declared, boolean last) {
+  static Type argument(Type declared, boolean last) {
     if (declared instanceof ParameterizedType generic) {
       Type[] arguments = generic.getActualTypeArguments();
       return arguments.length == 0 ? Object.class : arguments[last ? arguments.length - 1 : 0];
@@ -195,7 +215,7 @@ final class Fingerprint {
   }
 
   /** Spreads each bit over all others, and leaves 0 as it is. */
-  private static long mix(long value) {
+  static long mix(long value) {
     long spread = (value ^ (value >>> 32)) * 0x9E3779B97F4A7C15L;
     spread = (spread ^ (spread >>> 29)) * 0xBF58476D1CE4E5B9L;
     return spread ^ (spread >>> 32);

@@ -1,14 +1,18 @@
 package dev.troupe.raft.typed;
 
 import dev.troupe.raft.typed.RaftBehavior.Handler;
-import java.util.HashSet;
-import java.util.Set;
+import dev.troupe.raft.typed.Timers.Timer;
+import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads requests, runs a behavior's handlers on them, and writes the replies. */
 final class Handlers<S> {
   private static final Logger LOG = LoggerFactory.getLogger(Handlers.class);
+
+  /** A firing must fit into one message beside others. */
+  private static final int LARGEST_TIMER = 64 << 10;
 
   record Request<S>(Handler<S> handler, Object value) {
     String name() {
@@ -23,14 +27,13 @@ final class Handlers<S> {
       return Fingerprint.ofMessage(reply, handler.replyType());
     }
 
-    RaftEffect<S, ?> runOn(S state) {
-      return handler.function().apply(state, value);
+    RaftEffect<S, ?> runOn(S state, long timeMillis) {
+      return handler.function().apply(state, value, timeMillis);
     }
   }
 
   private final RaftBehavior<S> behavior;
   private final Codec codec;
-  private final Set<Class<?>> readableReplies = new HashSet<>();
 
   Handlers(RaftBehavior<S> behavior, Codec codec) {
     this.behavior = behavior;
@@ -47,13 +50,19 @@ final class Handlers<S> {
     return new Request<>(handler, request);
   }
 
-  byte[] query(S state, byte[] frame) {
+  byte[] query(S state, byte[] frame, long timeMillis) {
     try {
       Request<S> query = read(frame, Tagged.QUERY);
+      Object reply;
       try {
-        return reply(query.runOn(state).reply());
+        reply = query.runOn(state, timeMillis).reply();
       } catch (Exception e) {
         return Tagged.of(Tagged.REJECTED, threw(query, e));
+      }
+      try {
+        return checkedReply(query, reply);
+      } catch (IllegalArgumentException e) {
+        return Tagged.of(Tagged.REPLY_LOST, e.getMessage());
       }
     } catch (IllegalArgumentException | AssertionError | LinkageError | StackOverflowError e) {
       return Tagged.of(Tagged.REJECTED, "the answering member cannot run the query: " + e);
@@ -61,10 +70,10 @@ final class Handlers<S> {
   }
 
   /** Runs a command again. Only one from a log without outcomes can have thrown before. */
-  S rerun(S state, byte[] frame) {
+  S rerun(S state, byte[] frame, long timeMillis) {
     Request<S> command = read(frame, Tagged.COMMAND);
     try {
-      return command.runOn(state).state();
+      return command.runOn(state, timeMillis).state();
     } catch (Exception e) {
       return state;
     }
@@ -85,13 +94,50 @@ final class Handlers<S> {
     }
   }
 
-  /** Throws an IllegalArgumentException instead, and reads back the first reply of each class. */
-  byte[] checkedReply(Object reply) {
-    if (reply == null || readableReplies.contains(reply.getClass())) {
-      return Tagged.of(Tagged.REPLY, codec.write(reply));
+  /** Throws an IllegalArgumentException instead, also if the caller would get another value. */
+  byte[] checkedReply(Request<S> request, Object reply) {
+    return Tagged.of(
+        Tagged.REPLY, codec.writeAlike(reply, RoundTrip.Use.reply(request.handler().replyType())));
+  }
+
+  /** Throws an IllegalArgumentException for a timer whose command could not run. */
+  List<Timers.Change> timersOf(RaftEffect<S, ?> effect, long now) {
+    List<RaftEffect.TimerOrder> orders = effect.timerOrders();
+    return orders.isEmpty()
+        ? List.of()
+        : orders.stream()
+            .map(it -> new Timers.Change(it.key(), it.command().map(run -> timer(it, run, now))))
+            .toList();
+  }
+
+  private Timer timer(RaftEffect.TimerOrder order, RaftRequest<?> value, long now) {
+    Request<S> command = new Request<>(behavior.handlerOf(value), value);
+    byte[] bytes = codec.writeAlike(value);
+    if (!command.handler().isCommand()) {
+      throw new IllegalArgumentException(command.name() + " is a query");
+    } else if (bytes.length > LARGEST_TIMER) {
+      throw new IllegalArgumentException(command.name() + " has over " + LARGEST_TIMER + " bytes");
     }
-    byte[] bytes = codec.writeChecked(reply);
-    readableReplies.add(reply.getClass());
-    return Tagged.of(Tagged.REPLY, bytes);
+    return new Timer(
+        order.key(),
+        now + order.delayMillis(),
+        order.repeats() ? order.delayMillis() : 0,
+        Tagged.of(Tagged.COMMAND, bytes),
+        command.fingerprint(),
+        codec.manifest(value));
+  }
+
+  /** Says why this version would not run a snapshot's timer as it was started. */
+  Optional<String> misreading(Timer timer) {
+    String subject = "the command of the timer '" + timer.key() + "'";
+    try {
+      Request<S> command = read(timer.command(), Tagged.COMMAND);
+      return command.fingerprint() == timer.fingerprint()
+              || !timer.manifest().equals(codec.manifest(command.value()))
+          ? Optional.empty()
+          : Optional.of(subject + " is read with other values (give its serializer a migration)");
+    } catch (IllegalArgumentException | LinkageError e) {
+      return Optional.of(subject + " is unknown: " + e.getMessage());
+    }
   }
 }

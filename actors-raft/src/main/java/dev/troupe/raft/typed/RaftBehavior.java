@@ -6,6 +6,7 @@ import dev.troupe.raft.StateMachine;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,13 +27,22 @@ import org.slf4j.LoggerFactory;
  * @param <S> the state's type; it needs a Pekko serializer
  */
 public final class RaftBehavior<S> {
+  /** Runs a handler at a log time. */
+  interface Run<S> {
+    RaftEffect<S, ?> apply(S state, Object request, long timeMillis);
+  }
+
+  /**
+   * @param source the class of the application's function
+   */
   record Handler<S>(
-      Class<?> type,
-      Type replyType,
-      boolean isCommand,
-      BiFunction<S, Object, RaftEffect<S, ?>> function) {
-    Handler(Class<?> type, boolean isCommand, BiFunction<S, Object, RaftEffect<S, ?>> function) {
-      this(type, replyTypeOf(type), isCommand, function);
+      Class<?> type, Type replyType, boolean isCommand, Class<?> source, Run<S> function) {
+    Handler(Class<?> type, boolean isCommand, Class<?> source, Run<S> function) {
+      this(type, replyTypeOf(type), isCommand, source, function);
+    }
+
+    boolean isTimed() {
+      return TimedHandler.class.isAssignableFrom(source);
     }
 
     private static Type replyTypeOf(Class<?> request) {
@@ -81,24 +91,41 @@ public final class RaftBehavior<S> {
   public <R, C extends RaftRequest<R>> RaftBehavior<S> onCommand(
       Class<C> type, BiFunction<S, C, RaftEffect<S, R>> handler) {
     Objects.requireNonNull(handler, "handler");
-    return with(
-        new Handler<>(
-            type,
-            true,
-            (state, command) ->
-                Objects.requireNonNull(
-                    handler.apply(state, type.cast(command)), "the effect is null")));
+    return withCommand(type, handler, (state, it, time) -> handler.apply(state, type.cast(it)));
+  }
+
+  /**
+   * As {@link #onCommand}, for a handler that needs the time. It gets the leader's stamp on the
+   * command, which is the same on all members and never goes back.
+   */
+  public <R, C extends RaftRequest<R>> RaftBehavior<S> onTimedCommand(
+      Class<C> type, TimedHandler<S, C, RaftEffect<S, R>> handler) {
+    Objects.requireNonNull(handler, "handler");
+    return withCommand(
+        type,
+        handler,
+        (state, it, time) -> handler.apply(state, type.cast(it), Instant.ofEpochMilli(time)));
   }
 
   /** Returns a copy with a handler for one concrete class of queries. Its reply may be null. */
   public <R, Q extends RaftRequest<R>> RaftBehavior<S> onQuery(
       Class<Q> type, BiFunction<S, Q, R> handler) {
     Objects.requireNonNull(handler, "handler");
-    return with(
-        new Handler<>(
-            type,
-            false,
-            (state, query) -> RaftEffect.of(state, handler.apply(state, type.cast(query)))));
+    Run<S> run = (state, it, time) -> RaftEffect.of(state, handler.apply(state, type.cast(it)));
+    return with(new Handler<>(type, false, handler.getClass(), run));
+  }
+
+  /**
+   * As {@link #onQuery}, with the log time as the answering member knows it. Use it for display,
+   * such as the time that is left: a later request may get an earlier time.
+   */
+  public <R, Q extends RaftRequest<R>> RaftBehavior<S> onTimedQuery(
+      Class<Q> type, TimedHandler<S, Q, R> handler) {
+    Objects.requireNonNull(handler, "handler");
+    Run<S> run =
+        (state, it, time) ->
+            RaftEffect.of(state, handler.apply(state, type.cast(it), Instant.ofEpochMilli(time)));
+    return with(new Handler<>(type, false, handler.getClass(), run));
   }
 
   /**
@@ -112,7 +139,7 @@ public final class RaftBehavior<S> {
    * Makes the state machines for a {@link dev.troupe.raft.GroupSpec}, if you start the group
    * yourself.
    *
-   * @throws IllegalArgumentException if the first state cannot be serialized and read back
+   * @throws IllegalArgumentException if the first state does not survive its serializer
    */
   public Supplier<StateMachine> stateMachine(ClassicActorSystemProvider system) {
     PekkoCodec codec = new PekkoCodec(system);
@@ -136,8 +163,17 @@ public final class RaftBehavior<S> {
   }
 
   Supplier<StateMachine> stateMachine(Codec codec) {
-    byte[] first = codec.writeChecked(firstState);
+    byte[] first = firstBytes(codec);
     return (SpeculativeMachine.Maker) () -> new TypedMachine<>(this, codec, first);
+  }
+
+  byte[] firstBytes(Codec codec) {
+    try {
+      return codec.writeAlike(firstState);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "the first state of %s is refused: %s".formatted(name, e.getMessage()), e);
+    }
   }
 
   /**
@@ -176,6 +212,13 @@ public final class RaftBehavior<S> {
 
   boolean handles(String simpleName) {
     return handlers.stream().anyMatch(handler -> handler.name().equals(simpleName));
+  }
+
+  private RaftBehavior<S> withCommand(Class<?> type, Object handler, Run<S> run) {
+    Run<S> checked =
+        (state, it, time) ->
+            Objects.requireNonNull(run.apply(state, it, time), "the effect is null");
+    return with(new Handler<>(type, true, handler.getClass(), checked));
   }
 
   private RaftBehavior<S> with(Handler<S> handler) {

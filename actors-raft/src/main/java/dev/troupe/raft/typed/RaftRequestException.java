@@ -8,7 +8,7 @@ public final class RaftRequestException extends RuntimeException {
   public enum Outcome {
     /**
      * It had no effect, because its handler threw, or it is too large, or it lacks a handler, or it
-     * or a command's reply lacks a serializer.
+     * or a command's reply or next state does not survive its serializer.
      */
     REJECTED,
     /** It had no effect, because the group did not take it. You may repeat it. */

@@ -13,13 +13,7 @@ record Requests(RaftBehavior<?> behavior, Codec codec) {
   byte[] encode(RaftRequest<?> request) {
     try {
       byte tag = behavior.handlerOf(request).isCommand() ? Tagged.COMMAND : Tagged.QUERY;
-      byte[] bytes = codec.write(request);
-      Object copy = codec.read(bytes);
-      if (!request.getClass().isInstance(copy)) {
-        throw new IllegalArgumentException(
-            "the serializer reads " + request.getClass().getName() + " as another class");
-      }
-      return Tagged.of(tag, bytes);
+      return Tagged.of(tag, codec.writeAlike(request));
     } catch (IllegalArgumentException e) {
       throw new RaftRequestException(Outcome.REJECTED, e.getMessage(), e);
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiFunction;
 
 /**
  * Holds a behavior's state, and the way back to an earlier one. Keeping the earlier object is not
@@ -21,22 +20,30 @@ final class StateHistory<S> {
   /** A position counts the commands since this history began. */
   private record Serialized(long position, byte[] bytes) {}
 
+  /** Runs a command again, at its log time. */
+  interface Rerun<S> {
+    S apply(S state, byte[] command, long timeMillis);
+  }
+
+  private record Ran(byte[] command, long timeMillis) {}
+
   private record Checked<S>(
       long position, S state, OptionalLong fingerprint, Optional<String> gap) {}
 
   private final Codec codec;
   private final Class<?> declared;
-  private final BiFunction<S, byte[], S> rerun;
-  private final List<byte[]> commands = new ArrayList<>(); // since the base
+  private final Rerun<S> rerun;
+  private final List<Ran> commands = new ArrayList<>(); // since the base
   private Serialized base;
   private volatile Serialized offered;
   private Optional<Checked<S>> checked = Optional.empty();
+  private Optional<Checked<S>> beforeSurvey = Optional.empty();
   private S state;
   private long committed;
   private boolean large;
   private long nextReading;
 
-  StateHistory(Codec codec, Class<?> declared, BiFunction<S, byte[], S> rerun, byte[] bytes) {
+  StateHistory(Codec codec, Class<?> declared, Rerun<S> rerun, byte[] bytes) {
     this.codec = codec;
     this.declared = declared;
     this.rerun = rerun;
@@ -53,8 +60,8 @@ final class StateHistory<S> {
     return base.position() + commands.size();
   }
 
-  void add(byte[] command, S next) {
-    commands.add(command);
+  void add(byte[] command, long timeMillis, S next) {
+    commands.add(new Ran(command, timeMillis));
     state = next;
   }
 
@@ -78,15 +85,41 @@ final class StateHistory<S> {
 
   OptionalLong fingerprint() {
     if (!isChecked()) {
-      long start = System.nanoTime();
-      Fingerprint reading = Fingerprint.ofState();
-      OptionalLong hash = reading.of(state, declared);
-      checked = Optional.of(new Checked<>(position(), state, hash, reading.gap()));
-      large = reading.values() > ALWAYS_READ;
-      long end = System.nanoTime();
-      nextReading = end + PAUSE_PER_READING * (end - start);
+      check(Fingerprint.ofState());
     }
     return checked.orElseThrow().fingerprint();
+  }
+
+  private void check(Fingerprint reading) {
+    long start = System.nanoTime();
+    OptionalLong hash = reading.of(state, declared);
+    checked = Optional.of(new Checked<>(position(), state, hash, reading.gap()));
+    large = reading.values() > ALWAYS_READ;
+    long end = System.nanoTime();
+    nextReading = end + PAUSE_PER_READING * (end - start);
+  }
+
+  /** Takes the fingerprint anew before an observer, and returns how many values it has read. */
+  long survey(Fingerprint.Observer observer) {
+    beforeSurvey = checked;
+    Fingerprint reading = Fingerprint.ofState(observer);
+    check(reading);
+    return reading.values();
+  }
+
+  /** Whether handlers have written to the state that was read before the last survey. */
+  boolean wasChangedInPlace() {
+    return beforeSurvey
+        .filter(it -> !it.fingerprint().equals(fingerprintOf(it.state())))
+        .isPresent();
+  }
+
+  boolean isLarge() {
+    return large;
+  }
+
+  boolean wasRead() {
+    return checked.isPresent();
   }
 
   /** Safe for any thread. */
@@ -105,6 +138,14 @@ final class StateHistory<S> {
 
   private boolean isChecked() {
     return checked.isPresent() && checked.get().position() == position();
+  }
+
+  /**
+   * Takes back the command that was added before the last {@link #survey}, for a {@link #repair}.
+   */
+  void dropSurveyed() {
+    commands.remove(commands.size() - 1);
+    checked = beforeSurvey;
   }
 
   /** True if there were any, which calls for a {@link #repair}. */
@@ -143,7 +184,8 @@ final class StateHistory<S> {
   private S rerun(S from, long first, long last) {
     S result = from;
     for (long at = first; at < last; at++) {
-      result = rerun.apply(result, commands.get((int) (at - base.position())));
+      Ran ran = commands.get((int) (at - base.position()));
+      result = rerun.apply(result, ran.command(), ran.timeMillis());
     }
     return result;
   }

@@ -12,6 +12,7 @@ final class Tagged {
   static final byte REPLY = 3;
   static final byte REJECTED = 4;
   static final byte REPLY_LOST = 5;
+  static final byte TIMER = 6;
 
   private Tagged() {}
 

@@ -13,19 +13,20 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/**
- * A serialized state with the {@linkplain Fingerprint#byField sums of its fields}. They show when a
- * serializer drops a field in silence, as Jackson does with one that was renamed.
- */
+/** A serialized state with the {@linkplain FieldSums sums of its fields}, and the timers. */
 final class TypedSnapshot {
   /** Names the commands that have run, and has no sums. */
   private static final int WITH_COMMANDS = 1;
 
   private static final int WITH_SUMS = 2;
 
+  /** The timers precede one of the other forms. Without any, format 5 can read the snapshot. */
+  private static final int WITH_TIMERS = 3;
+
   private final List<String> commands;
   private final String manifest;
   private String firstClass = ""; // of the writer's first state; known only after reading
+  private List<Timers.Timer> timers = List.of(); // likewise
   private final SortedMap<String, Long> sums;
   private final long bits;
   private final byte[] state;
@@ -56,8 +57,8 @@ final class TypedSnapshot {
       byte[] bytes,
       ToLongFunction<Object> bitsOf) {
     Object copy = codec.read(bytes);
-    SortedMap<String, Long> ofCopy = Fingerprint.byField(copy);
-    List<String> lost = lost(sums, ofCopy);
+    SortedMap<String, Long> ofCopy = FieldSums.of(copy);
+    List<String> lost = FieldSums.lost(sums, ofCopy);
     if (!lost.isEmpty() && !copy.equals(state)) {
       throw new IllegalArgumentException(
           "the state's serializer drops or alters %s; mend it, or mark a cache as transient"
@@ -70,31 +71,12 @@ final class TypedSnapshot {
   /** Empty if the state does not survive its serializer, which the next snapshot reports. */
   static Optional<byte[]> faithfulBytes(Codec codec, Object state) {
     try {
-      SortedMap<String, Long> sums = Fingerprint.byField(state);
-      return Optional.of(
-          verified(codec, state, sums, codec.write(state), copy -> Fingerprint.ALL_BITS).state);
+      SortedMap<String, Long> sums = FieldSums.of(state);
+      byte[] bytes = codec.writeAlike(state);
+      return Optional.of(verified(codec, state, sums, bytes, copy -> Fingerprint.ALL_BITS).state);
     } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
       return Optional.empty();
     }
-  }
-
-  /** A field may have another name by now, so a new field with its sum will do, for one. */
-  private static List<String> lost(SortedMap<String, Long> before, SortedMap<String, Long> after) {
-    List<Long> ofNewFields = new ArrayList<>();
-    after.forEach(
-        (field, sum) -> {
-          if (!before.containsKey(field)) {
-            ofNewFields.add(sum);
-          }
-        });
-    List<String> lost = new ArrayList<>();
-    before.forEach(
-        (field, sum) -> {
-          if (!sum.equals(after.get(field)) && !ofNewFields.remove(sum)) {
-            lost.add(field);
-          }
-        });
-    return lost;
   }
 
   /** The bits of the log's fingerprints that a state from this snapshot can be held to. */
@@ -121,13 +103,17 @@ final class TypedSnapshot {
         : Optional.empty();
   }
 
+  List<Timers.Timer> timers() {
+    return timers;
+  }
+
   byte[] state() {
     return state;
   }
 
   /** Says how this version's reading of the state may differ from what was written. */
   Optional<String> difference(RaftBehavior<?> behavior, Codec codec, Object restored) {
-    List<String> lost = sums.isEmpty() ? List.of() : lost(sums, Fingerprint.byField(restored));
+    List<String> lost = sums.isEmpty() ? List.of() : FieldSums.lost(sums, FieldSums.of(restored));
     if (!lost.isEmpty() && manifest.equals(codec.manifest(restored))) {
       return Optional.of(
           ("this version loses or alters %s when it reads the snapshot (to rename or drop a field,"
@@ -145,7 +131,12 @@ final class TypedSnapshot {
         .or(() -> formerClass(behavior, restored));
   }
 
-  void writeTo(DataOutputStream out, Class<?> ofFirstState) throws IOException {
+  void writeTo(DataOutputStream out, Class<?> ofFirstState, List<Timers.Timer> running)
+      throws IOException {
+    if (!running.isEmpty()) {
+      out.writeByte(WITH_TIMERS);
+      Timers.write(running, out);
+    }
     out.writeByte(WITH_SUMS);
     out.writeUTF(ofFirstState.getName());
     out.writeUTF(manifest);
@@ -160,6 +151,12 @@ final class TypedSnapshot {
 
   static TypedSnapshot readFrom(DataInputStream in) throws IOException {
     int format = in.readByte();
+    if (format == WITH_TIMERS) {
+      List<Timers.Timer> timers = Timers.read(in);
+      TypedSnapshot read = readFrom(in);
+      read.timers = timers;
+      return read;
+    }
     if (format != WITH_COMMANDS && format != WITH_SUMS) {
       throw new Diverged("a later version of Troupe has written its snapshot", null);
     }

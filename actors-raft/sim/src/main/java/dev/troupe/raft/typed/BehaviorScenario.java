@@ -62,7 +62,7 @@ public final class BehaviorScenario<S> {
 
   /**
    * Returns a copy that judges all answered requests at the end of a run. Commands come in the
-   * order of their execution, and rejected requests are left out.
+   * order of their execution, those of timers too, and rejected requests are left out.
    */
   public BehaviorScenario<S> history(String name, Predicate<List<Answered>> holds) {
     List<Check<List<Answered>>> more = plus(histories, new Check<>(name, holds));
@@ -83,7 +83,10 @@ public final class BehaviorScenario<S> {
                     .toList()));
   }
 
-  /** Returns a copy in which this handler may throw each time without failing the run. */
+  /**
+   * Returns a copy in which this handler may throw each time, or for a timer, without failing the
+   * run.
+   */
   public BehaviorScenario<S> mayAlwaysThrow(Class<? extends RaftRequest<?>> type) {
     List<Class<?>> more = plus(mayAlwaysThrow, type);
     return new BehaviorScenario<>(behavior, requests, invariants, histories, more, upgrade);

@@ -23,9 +23,16 @@ final class ComparingCodec implements Codec {
 
   @Override
   public byte[] write(Object value) {
+    return writeAlike(value);
+  }
+
+  /** Judges the serializer's own bytes, and not those of an equal value. */
+  @Override
+  public byte[] writeAlike(Object value, RoundTrip.Use use) {
     try {
       byte[] bytes = real.write(value);
       Object copy = real.read(bytes);
+      RoundTrip.requireAlike(value, copy, use);
       if (!Objects.equals(value, copy)) {
         sim.found(
             INVARIANT,
@@ -33,7 +40,7 @@ final class ComparingCodec implements Codec {
       }
       return written.computeIfAbsent(copy, first -> bytes);
     } catch (IllegalArgumentException e) {
-      sim.found(INVARIANT, e.getMessage());
+      sim.found(INVARIANT, "%s is refused: %s".formatted(value, e.getMessage()));
       throw e;
     }
   }
@@ -48,8 +55,12 @@ final class ComparingCodec implements Codec {
     return real.manifest(value);
   }
 
-  void check(Object value) {
-    var unused = write(value);
+  Codec real() {
+    return real;
+  }
+
+  void check(Object value, RoundTrip.Use use) {
+    var unused = writeAlike(value, use);
   }
 
   @SuppressWarnings("unchecked") // write has checked that the copy is equal

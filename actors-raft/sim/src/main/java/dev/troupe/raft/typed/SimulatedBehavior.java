@@ -6,6 +6,8 @@ import dev.troupe.raft.typed.RaftBehavior.Handler;
 import dev.troupe.raft.typed.RaftRequestException.Outcome;
 import dev.troupe.testkit.judge.Model;
 import dev.troupe.testkit.sim.Sim;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,17 +27,35 @@ final class SimulatedBehavior<S> implements Model<S> {
   /** With fewer tries, a command may have found no fitting state by chance. */
   private static final int THROWS_THAT_FAIL = 10;
 
-  private record Input(Object state, Object request) {}
+  /** The model's input for a command, whose handler may ask for the time. */
+  record Stamped(Object request, long timeMillis) {
+    @Override
+    public String toString() {
+      return request + " at " + Instant.ofEpochMilli(timeMillis);
+    }
+  }
+
+  private record Input(Object state, Object request, long timeMillis) {}
+
+  /** A handler's effect in a form that has {@code equals}. */
+  private record Result<S>(Step<S> step, List<RaftEffect.TimerOrder> timers) {
+    @Override
+    public String toString() {
+      return timers.isEmpty() ? step.toString() : step + " with " + timers;
+    }
+  }
 
   private final Sim sim;
   private final BehaviorScenario<S> scenario;
   private final RaftBehavior<S> behavior;
   private final ComparingCodec codec;
   private final Requests requests;
-  private final Map<Input, Step<S>> firstResults = new HashMap<>();
+  private final Map<Input, Result<S>> firstResults = new HashMap<>();
   private final Set<Class<?>> succeeded = new HashSet<>();
   private final Map<Class<?>, Integer> thrown = new HashMap<>();
   private final Map<Class<?>, Throwable> lastThrown = new HashMap<>();
+  private final List<Replay.Step> steps = new ArrayList<>();
+  private long lastTime;
 
   SimulatedBehavior(Sim sim, BehaviorScenario<S> scenario, ComparingCodec codec) {
     this.sim = sim;
@@ -54,13 +74,49 @@ final class SimulatedBehavior<S> implements Model<S> {
     return new TypedMachine<>(
         new RaftBehavior<>(behavior.name(), behavior.firstState(), handlers),
         codec,
-        codec.writeChecked(behavior.firstState()));
+        behavior.firstBytes(codec));
   }
 
   /** Draws a request, and encodes it as a node does. */
   SimRequest request(RandomGenerator random) {
     RaftRequest<?> request = scenario.requests.apply(random);
-    byte[] payload = requests.encode(request);
+    return simulated(request, requests.encode(request));
+  }
+
+  /** A timer's command, which nobody has drawn. */
+  SimRequest firing(Timers.Timer timer) {
+    return simulated(codec.read(Tagged.body(timer.command())), timer.command());
+  }
+
+  /** Nobody would learn of it but from the log. */
+  void onRejectedFiring(Object command) {
+    Class<?> type = behavior.handlerOf(command).type();
+    if (!scenario.mayAlwaysThrow.contains(type)) {
+      sim.found(
+          "a timer's command succeeds",
+          "%s was rejected; its handler's last failure: %s"
+              .formatted(command, lastThrown.get(type)));
+    }
+  }
+
+  /** Their time is no part of a history. */
+  boolean hasTimedQueries() {
+    return behavior.handlers().stream().anyMatch(it -> it.isTimed() && !it.isCommand());
+  }
+
+  Object stamped(Object request, long timeMillis) {
+    return behavior.handlerOf(request).isTimed() ? new Stamped(request, timeMillis) : request;
+  }
+
+  void compareWithOtherJvm(String serializers) {
+    Optional<String> violation = ReplayCheck.violation(behavior, codec.real(), serializers, steps);
+    if (violation.isPresent()) {
+      throw sim.failure("deterministic handlers", violation.get());
+    }
+  }
+
+  private SimRequest simulated(Object request, byte[] payload) {
+    steps.add(new Replay.Step(payload, lastTime));
     return new SimRequest(
         Requests.kindOf(payload), behavior.name(), request, payload, this::output);
   }
@@ -71,19 +127,33 @@ final class SimulatedBehavior<S> implements Model<S> {
   }
 
   @Override
-  public Step<S> apply(S state, Object request) {
+  public Step<S> apply(S state, Object input) {
+    return stepOf(
+        state,
+        input instanceof Stamped stamped
+            ? run(state, stamped.request(), stamped.timeMillis())
+            : run(state, input, 0));
+  }
+
+  /** Empty if the handler throws. */
+  private Optional<RaftEffect<S, ?>> run(S state, Object request, long timeMillis) {
     try {
-      RaftEffect<S, ?> effect = behavior.handlerOf(request).function().apply(state, request);
-      return new Step<>(effect.state(), effect.reply());
+      return Optional.of(behavior.handlerOf(request).function().apply(state, request, timeMillis));
     } catch (Exception | AssertionError | StackOverflowError e) {
       lastThrown.put(behavior.handlerOf(request).type(), e);
-      return new Step<>(state, Outcome.REJECTED);
+      return Optional.empty();
     }
+  }
+
+  private Step<S> stepOf(S before, Optional<RaftEffect<S, ?>> effect) {
+    return effect
+        .map(it -> new Step<>(it.state(), it.reply()))
+        .orElseGet(() -> new Step<>(before, Outcome.REJECTED));
   }
 
   @Override
   public boolean isQuery(Object request) {
-    return !behavior.handlerOf(request).isCommand();
+    return !(request instanceof Stamped) && !behavior.handlerOf(request).isCommand();
   }
 
   private Object output(byte[] reply) {
@@ -98,9 +168,12 @@ final class SimulatedBehavior<S> implements Model<S> {
     return new Handler<>(
         handler.type(),
         handler.isCommand(),
-        (state, request) -> {
+        handler.source(),
+        (state, request, time) -> {
+          lastTime = Math.max(lastTime, time);
           S before = codec.copy(state);
-          Step<S> result = apply(state, request);
+          Optional<RaftEffect<S, ?>> effect = run(state, request, time);
+          Step<S> result = stepOf(state, effect);
           if (!before.equals(state)) {
             sim.found(
                 "immutable state",
@@ -108,14 +181,15 @@ final class SimulatedBehavior<S> implements Model<S> {
           }
           // First, because a value without equals would look like a handler that is not
           // deterministic.
-          codec.check(result.next());
-          boolean threw = Outcome.REJECTED.equals(result.output());
+          codec.check(result.next(), RoundTrip.Use.KEPT);
+          boolean threw = effect.isEmpty();
           if (!threw) {
-            codec.check(result.output());
+            codec.check(result.output(), RoundTrip.Use.reply(handler.replyType()));
           }
-          Input input = new Input(before, request);
-          compare(input, result);
-          compare(input, apply(before, request)); // only one member runs a query
+          effect.ifPresent(it -> checkTimers(it, time));
+          Input input = new Input(before, request, handler.isTimed() ? time : 0);
+          compare(input, state, effect);
+          compare(input, before, run(before, request, time)); // only one member runs a query
           checkInvariants(before, "before " + request);
           checkInvariants(result.next(), "after " + request);
           if (threw) {
@@ -125,8 +199,16 @@ final class SimulatedBehavior<S> implements Model<S> {
             throw new IllegalStateException("rejected " + request);
           }
           succeeded.add(handler.type());
-          return RaftEffect.of(result.next(), result.output());
+          return effect.orElseThrow();
         });
+  }
+
+  private void checkTimers(RaftEffect<S, ?> effect, long timeMillis) {
+    try {
+      var unused = new Handlers<>(behavior, codec).timersOf(effect, timeMillis);
+    } catch (IllegalArgumentException e) {
+      sim.found("timers can start", e.getMessage());
+    }
   }
 
   private void checkInvariants(S state, String when) {
@@ -174,8 +256,10 @@ final class SimulatedBehavior<S> implements Model<S> {
     }
   }
 
-  private void compare(Input input, Step<S> result) {
-    Step<S> first = firstResults.computeIfAbsent(input, unseen -> result);
+  private void compare(Input input, S state, Optional<RaftEffect<S, ?>> effect) {
+    Result<S> result =
+        new Result<>(stepOf(state, effect), effect.map(RaftEffect::timerOrders).orElse(List.of()));
+    Result<S> first = firstResults.computeIfAbsent(input, unseen -> result);
     if (!first.equals(result)) {
       sim.found(
           "deterministic handlers",

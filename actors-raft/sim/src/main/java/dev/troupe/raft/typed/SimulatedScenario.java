@@ -2,6 +2,7 @@ package dev.troupe.raft.typed;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.raft.SimRequest;
 import dev.troupe.raft.SpeculativeMachine;
 import dev.troupe.raft.typed.BehaviorScenario.Answered;
@@ -31,18 +32,22 @@ public final class SimulatedScenario implements AutoCloseable {
 
   private final Sim sim;
   private final List<SimulatedBehavior<?>> versions = new ArrayList<>();
+  private final List<Config> settings = new ArrayList<>();
   private final Optional<ActorSystem> nextSerializers;
 
   /** Uses the serializers of the first node, which must be up. */
   public SimulatedScenario(Sim sim, BehaviorScenario<?> scenario) {
     this.sim = sim;
     ActorSystem node = sim.nodes().iterator().next().system().classicSystem();
+    settings.add(settingsOf("", node.settings().config()));
+    scenario.upgrade.ifPresent(
+        it -> settings.add(settingsOf(it.config(), node.settings().config())));
     nextSerializers =
         scenario
             .upgrade
             .map(BehaviorScenario.Upgrade::config)
             .filter(hocon -> !hocon.isBlank())
-            .map(hocon -> serializers(hocon, node.settings().config()));
+            .map(hocon -> serializers(settings.get(1)));
     ComparingCodec first = new ComparingCodec(sim, new PekkoCodec(node));
     ComparingCodec next =
         nextSerializers.map(it -> new ComparingCodec(sim, new PekkoCodec(it))).orElse(first);
@@ -51,12 +56,16 @@ public final class SimulatedScenario implements AutoCloseable {
         it -> versions.add(new SimulatedBehavior<>(sim, it.scenario(), next)));
   }
 
-  /** Pekko's serializers take their settings from an ActorSystem. This one runs no actors. */
-  private static ActorSystem serializers(String hocon, Config ofNodes) {
+  private static Config settingsOf(String hocon, Config ofNodes) {
     Config config = ConfigFactory.parseString("pekko { daemonic = on, loglevel = OFF }\n" + hocon);
     for (String path : SERIALIZER_SETTINGS) {
       config = config.withFallback(ofNodes.withOnlyPath(path));
     }
+    return config;
+  }
+
+  /** Pekko's serializers take their settings from an ActorSystem. This one runs no actors. */
+  static ActorSystem serializers(Config config) {
     return ActorSystem.create(
         "serializers", config.withFallback(ConfigFactory.defaultReferenceUnresolved()).resolve());
   }
@@ -65,9 +74,33 @@ public final class SimulatedScenario implements AutoCloseable {
     return versions.size() > 1;
   }
 
-  /** The model of a run without an upgrade. */
-  public Model<?> model() {
-    return versions.get(0);
+  /** Two versions are no single model, and a query's time is in no history. */
+  public Optional<Model<?>> model() {
+    return upgrades() || versions.get(0).hasTimedQueries()
+        ? Optional.empty()
+        : Optional.of(versions.get(0));
+  }
+
+  /** The model's input for a command that has run at this log time. */
+  public Object stamped(Object command, long timeMillis) {
+    return upgrades() ? command : versions.get(0).stamped(command, timeMillis);
+  }
+
+  /** The command of the timer that the machine fires next. */
+  public SimRequest nextFiring(int version, SpeculativeMachine machine) {
+    return versions.get(version).firing(((TypedMachine<?>) machine).timers().first());
+  }
+
+  /** Checks the entry that the machine has made of that command. */
+  public void onFiring(int version, SimRequest request, byte[] entry) {
+    if (Firing.of(entry).wasRejected()) {
+      versions.get(version).onRejectedFiring(request.input());
+    }
+  }
+
+  /** The log time at which the machine's last timer is due. */
+  public long lastDeadline(SpeculativeMachine machine) {
+    return ((TypedMachine<?>) machine).timers().lastDue();
   }
 
   public SpeculativeMachine machine(int version) {
@@ -100,6 +133,10 @@ public final class SimulatedScenario implements AutoCloseable {
             .map(call -> new Answered((RaftRequest<?>) call.getKey(), call.getValue()))
             .toList();
     versions.forEach(version -> version.judge(history));
+    for (int version = 0; version < versions.size(); version++) {
+      String serializers = settings.get(version).root().render(ConfigRenderOptions.concise());
+      versions.get(version).compareWithOtherJvm(serializers);
+    }
   }
 
   @Override

@@ -22,6 +22,7 @@ import java.util.Calendar;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.junit.jupiter.api.AfterAll;
@@ -52,6 +53,30 @@ class EditedMachineTest {
         @Override
         public String manifest(Object value) {
           return CODEC.manifest(value).replace("$V2$", "$V1$");
+        }
+      };
+
+  /** Writes as format 5 did, which made no {@link RoundTrip}. */
+  private static final Codec UNCHECKED =
+      new Codec() {
+        @Override
+        public byte[] write(Object value) {
+          return CODEC.write(value);
+        }
+
+        @Override
+        public byte[] writeAlike(Object value, RoundTrip.Use use) {
+          return CODEC.write(value);
+        }
+
+        @Override
+        public Object read(byte[] bytes) {
+          return CODEC.read(bytes);
+        }
+
+        @Override
+        public String manifest(Object value) {
+          return CODEC.manifest(value);
         }
       };
 
@@ -190,8 +215,7 @@ class EditedMachineTest {
                 .onCommand(Add.class, (state, it) -> RaftEffect.of(new Cached(1, it.amount()), 0L)),
             CODEC);
     commit(machine, new Add(3));
-    assertThatThrownBy(() -> snapshot(machine))
-        .hasMessageContaining("drops or alters Cached.hidden");
+    assertThatThrownBy(() -> snapshot(machine)).hasMessageContaining("Cached.hidden is 3");
   }
 
   @Test
@@ -202,7 +226,7 @@ class EditedMachineTest {
                 .onCommand(Add.class, (state, it) -> RaftEffect.of(new Cached(3, it.amount()), 0L)),
             CODEC);
     commit(machine, new Add(3));
-    assertThatThrownBy(() -> snapshot(machine)).hasMessageContaining("alters Cached.hidden");
+    assertThatThrownBy(() -> snapshot(machine)).hasMessageContaining("Cached.hidden is 3");
   }
 
   @Test
@@ -223,8 +247,8 @@ class EditedMachineTest {
   }
 
   @Test
-  void aStateThatComesBackInOtherClassesGoesOnAndStillNoticesAnEdit() throws IOException {
-    var leader = machine(tags(0), CODEC);
+  void anOldSnapshotThatComesBackInOtherClassesGoesOnAndStillNoticesAnEdit() throws IOException {
+    var leader = machine(tags(0), UNCHECKED);
     commit(leader, new Add(1));
     byte[] first = snapshot(leader);
     int behind = log.size();
@@ -257,7 +281,13 @@ class EditedMachineTest {
   @Test
   void aChangeInsideAClassOfTheJdkIsUndoneToo() {
     var behavior =
-        RaftBehavior.of("due", new Due(new Calendar.Builder().setInstant(0).build()))
+        RaftBehavior.of(
+                "due",
+                new Due(
+                    new Calendar.Builder()
+                        .setTimeZone(TimeZone.getTimeZone("UTC"))
+                        .setInstant(0)
+                        .build()))
             .onCommand(
                 Add.class,
                 (due, it) -> {
@@ -311,7 +341,7 @@ class EditedMachineTest {
     commit(leader, new Add(3), new Add(0), new Add(0));
     assertThat(leader.state()).containsExactly(1L, 2L, 3L);
 
-    leader.speculate(log.size() + 2L, frame(new Add(4)));
+    leader.speculate(log.size() + 2L, 0, frame(new Add(4)));
     assertThat(leader.isSettled()).isFalse();
     leader.abandon();
     assertThat(leader.state()).containsExactly(1L, 2L, 3L);
@@ -404,7 +434,7 @@ class EditedMachineTest {
   private void commit(TypedMachine<?> leader, RaftRequest<?>... commands) {
     int first = log.size();
     for (RaftRequest<?> command : commands) {
-      log.add(new Logged(false, leader.speculate(log.size() + 2L, frame(command)).command()));
+      log.add(new Logged(false, leader.speculate(log.size() + 2L, 0, frame(command)).command()));
     }
     log.add(first, new Logged(true, leader.outcomes(first + 1L)));
     apply(leader, first);

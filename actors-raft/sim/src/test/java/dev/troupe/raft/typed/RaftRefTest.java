@@ -122,6 +122,58 @@ class RaftRefTest {
   }
 
   @Test
+  void aStateThatItsSerializerAltersIsRefusedAmongOtherCommands() {
+    var odd =
+        RaftBehavior.of("odd", new Even(0))
+            .onCommand(Add.class, (it, add) -> RaftEffect.of(new Even(it.sum() + add.amount()), 0L))
+            .onQuery(Get.class, (it, get) -> it.sum());
+    start(odd, odd, odd);
+    assertThat(ask("n1", new Add(2))).isZero();
+    var replies =
+        List.of(4L, 1L, 8L).stream()
+            .map(amount -> refs.get("n1").ask(new Add(amount), LIMIT).toCompletableFuture())
+            .toList();
+    sim.runUntil(() -> replies.stream().allMatch(CompletableFuture::isDone), LIMIT);
+    assertThat(replies)
+        .map(CompletableFuture::isCompletedExceptionally)
+        .containsExactly(false, true, false);
+    fails(new Add(1), Outcome.REJECTED, "Even.sum is 15");
+    restartAll(odd);
+    assertThat(ask("n2", Get.INSTANCE)).isEqualTo(14);
+    assertThat(diverged).isEmpty();
+  }
+
+  record Even(long sum) implements Serializable {
+    @SuppressWarnings("UnusedMethod") // the serializer calls it
+    private Object readResolve() {
+      return new Even(sum / 2 * 2);
+    }
+  }
+
+  @Test
+  void thousandsOfTimersFireOnceThoughEveryLeaderCrashes() {
+    var timed =
+        Counter.OLD.onCommand(
+            Times.class,
+            (count, it) -> {
+              RaftEffect<Long, Long> effect = RaftEffect.of(count, count);
+              for (int i = 0; i < it.factor(); i++) {
+                effect = effect.startSingleTimer("t" + i, new Add(1), Duration.ofMillis(1_000 + i));
+              }
+              return effect;
+            });
+    start(timed, timed, timed);
+    assertThat(ask("n1", new Times(3_000))).isZero();
+    for (String node : List.of("n1", "n2", "n3")) {
+      sim.runFor(Duration.ofMillis(1_100));
+      restart(node, timed);
+    }
+    sim.runFor(Duration.ofSeconds(4));
+    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(3_000);
+    assertThat(diverged).isEmpty();
+  }
+
+  @Test
   void anOldMemberTakesASnapshotInPlaceOfANewCommand() {
     start(Counter.NEW, Counter.NEW, Counter.NEW);
     assertThat(ask("n1", new Add(2))).isEqualTo(2);

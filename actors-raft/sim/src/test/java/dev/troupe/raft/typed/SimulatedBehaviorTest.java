@@ -14,15 +14,26 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class SimulatedBehaviorTest {
+  private static final RaftBehavior<String> ANY_OF_A_SET =
+      RaftBehavior.of("any", "")
+          .onCommand(
+              Other.class,
+              (last, it) ->
+                  RaftEffect.of(Set.copyOf(List.of("a", "b" + it.value())).iterator().next(), ""));
+
+  record Bids(SortedSet<Integer> prices) implements Banks.Json {}
+
   private final AtomicLong clock = new AtomicLong();
 
   private static StateMachineSimulation simulation(RaftBehavior<?> behavior) {
     return StateMachineSimulation.of(behavior, random -> new Other(random.nextInt(8)))
-        .withConfig(Counter.CONFIG)
+        .withConfig(Counter.CONFIG + Banks.CONFIG)
         .withSettings(new RunSettings(3, 3, 30, Duration.ZERO, Duration.ofSeconds(3)));
   }
 
@@ -52,6 +63,46 @@ class SimulatedBehaviorTest {
     fails(
         Counter.OLD.onQuery(Other.class, (count, other) -> clock.incrementAndGet()),
         "is not deterministic");
+  }
+
+  @Test
+  void reportsAHandlerThatDependsOnItsJvm() {
+    fails(ANY_OF_A_SET, "the handler of Other", "in one JVM");
+  }
+
+  @Test
+  void namesTheSerializerThatLosesAComparator() {
+    fails(
+        RaftBehavior.of("bids", new Bids(new TreeSet<>()))
+            .onCommand(
+                Other.class,
+                (bids, it) ->
+                    RaftEffect.of(new Bids(new TreeSet<>(Collections.reverseOrder())), 0)),
+        "values survive serialization",
+        "its serializer alters it: Bids.prices loses its comparator");
+  }
+
+  @Test
+  void firesATimerOfAMonthAndReportsThatItsCommandThrows() {
+    fails(
+        Counter.OLD.onCommand(
+            Other.class,
+            (count, it) ->
+                RaftEffect.of(count, it.value())
+                    .startSingleTimer("a", new Add(-1), Duration.ofDays(30))),
+        "a timer's command succeeds",
+        "below zero");
+  }
+
+  @Test
+  void comesToRestThoughATimerRepeats() {
+    var beating =
+        Counter.OLD.onCommand(
+            Other.class,
+            (count, it) ->
+                RaftEffect.of(count, it.value())
+                    .startTimerWithFixedDelay("a", new Add(1), Duration.ofMillis(5)));
+    assertThat(simulation(beating).run(1).answered()).isGreaterThan(10);
   }
 
   @Test

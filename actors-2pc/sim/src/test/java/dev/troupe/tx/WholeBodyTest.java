@@ -1,0 +1,127 @@
+package dev.troupe.tx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.tx.TxException.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Bodies that mark x, and leave y to a stage that they do not return. */
+@SuppressWarnings("FutureReturnValueIgnored") // the slip under test
+class WholeBodyTest extends TxScene {
+  private static final byte[] MARK = TxWorld.bytes("+");
+
+  @BeforeEach
+  void start() {
+    begin("");
+  }
+
+  private CompletableFuture<Void> markXAnd(Consumer<Transaction> rest) {
+    return run(tx -> mark(tx, world.a, "x").thenRun(() -> rest.accept(tx)));
+  }
+
+  private CompletionStage<?> readY(Transaction tx) {
+    return tx.getForUpdate(world.b, "y");
+  }
+
+  @Test
+  void theCommitWaitsForACallAndWhatFollowsIt() {
+    world.await(markXAnd(tx -> readY(tx).thenRun(() -> mark(tx, world.b, "y"))));
+    assertBoth("+");
+  }
+
+  @Test
+  void itWaitsForWhatFollowsAnAllOf() {
+    world.await(
+        markXAnd(
+            tx ->
+                CompletableFuture.allOf(readY(tx).toCompletableFuture())
+                    .thenRun(() -> mark(tx, world.b, "y"))));
+    assertBoth("+");
+  }
+
+  @Test
+  void itWaitsForAnotherExecutor() {
+    List<Runnable> tasks = new ArrayList<>();
+    var result =
+        markXAnd(tx -> readY(tx).thenRunAsync(() -> tx.put(world.b, "y", MARK), tasks::add));
+    pass(200);
+    assertThat(result).isNotDone();
+    world.await(
+        world.on(TxWorld.CLIENT, () -> CompletableFuture.runAsync(tasks.get(0), Runnable::run)));
+    world.await(result);
+    assertBoth("+");
+  }
+
+  @Test
+  void aStageThatNeverCompletesEndsItAtTheTimeLimit() {
+    var result = markXAnd(tx -> readY(tx).thenCompose(y -> new CompletableFuture<>()));
+    assertFails(result, Reason.TIMED_OUT, "a stage that its body did not return");
+    assertBoth("");
+  }
+
+  @Test
+  void aFailureThatNobodyLooksAtAbortsIt() {
+    var result = markXAnd(tx -> readY(tx).thenCompose(y -> failing(tx)));
+    assertThatThrownBy(() -> world.await(result)).cause().hasMessage("no credit");
+    assertBoth("");
+  }
+
+  @Test
+  void aFailureThatIsHandledDoesNot() {
+    world.await(
+        markXAnd(
+            tx -> {
+              CompletionStage<Void> failed = readY(tx).thenCompose(y -> failing(tx));
+              failed.whenComplete((none, failure) -> {});
+              failed.exceptionallyCompose(failure -> mark(tx, world.b, "y"));
+            }));
+    assertBoth("+");
+  }
+
+  private CompletionStage<Void> failing(Transaction tx) {
+    return readY(tx)
+        .thenRun(
+            () -> {
+              throw new IllegalStateException("no credit");
+            });
+  }
+
+  @Test
+  void aCallOnAFinishedTransactionThrows() {
+    List<Transaction> kept = new ArrayList<>();
+    world.await(markXAnd(kept::add));
+    assertThatThrownBy(() -> kept.get(0).put(world.b, "y", MARK))
+        .hasMessageContaining("has ended before this call to b");
+  }
+
+  @Test
+  void aLateCallAbortsATransactionThatStillTakesItsLocks() {
+    List<Transaction> kept = new ArrayList<>();
+    lose(to(world.a, TxMessage.Lock.class));
+    var result =
+        run(
+            tx -> {
+              kept.add(tx);
+              tx.put(world.a, "x", MARK);
+              return CompletableFuture.completedFuture(true);
+            });
+    runUntil(to(world.a, TxMessage.Lock.class));
+    var late =
+        world.on(
+            TxWorld.CLIENT,
+            () ->
+                CompletableFuture.runAsync(
+                    () -> kept.get(0).put(world.b, "y", MARK), Runnable::run));
+    lose(one -> false);
+    assertThatThrownBy(() -> world.await(result)).cause().hasMessageContaining("has ended");
+    assertThat(late).isCompletedExceptionally();
+    assertBoth("");
+  }
+}
