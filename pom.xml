@@ -79,6 +79,7 @@
     <pekko-discovery.version>1.2.1</pekko-discovery.version> <!-- seeds by DNS; the newest that our builds can get. cluster-app keeps it off the class path -->
     <pekko-http.version>1.3.0</pekko-http.version>   <!-- status and health of a node; WebHDFS and S3 -->
     <kryo.version>5.6.2</kryo.version>               <!-- messages to bytes -->
+    <objenesis.version>3.4</objenesis.version>       <!-- a task's copy of a pipeline, without its constructor; Kryo brings it too -->
     <rocksdb.version>11.8.1</rocksdb.version>        <!-- the journal's tables behind its write-ahead log -->
     <netty.version>4.2.20.Final</netty.version>      <!-- sockets of the client protocols -->
     <scala.version>2.13.18</scala.version>           <!-- Pekko's own language; pinned so that one is on the path -->
@@ -429,6 +430,11 @@
         <groupId>com.esotericsoftware</groupId>
         <artifactId>kryo</artifactId>
         <version>${kryo.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.objenesis</groupId>
+        <artifactId>objenesis</artifactId>
+        <version>${objenesis.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

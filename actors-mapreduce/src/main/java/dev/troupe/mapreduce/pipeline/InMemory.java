@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a pipeline on lists, for its unit test. It has the stages that it has on a cluster, but
- * writes no file, so it does not notice a decimal with more digits than its column.
+ * Runs a pipeline on lists, for its unit test. Its stages, tasks and checks are those of a local
+ * run, in the calling thread and a temporary folder. Warnings go to standard error.
  */
 public final class InMemory {
   private InMemory() {}
@@ -17,7 +17,8 @@ public final class InMemory {
    * The rows that the pipeline would write. Only a sort or a top defines their order.
    *
    * @param inputs records, or strings for an input of lines
-   * @throws InvalidJobException for a mistake in the pipeline
+   * @throws InvalidJobException for a mistake in the pipeline; an exception of one of its functions
+   *     is thrown as it is
    */
   public static List<Object> run(Pipeline pipeline, List<?>... inputs) {
     return run(pipeline, Map.of(), inputs);
@@ -31,6 +32,7 @@ public final class InMemory {
         Inputs.plan(pipeline, inputs.length, given),
         List.of(inputs),
         given,
-        pipeline.getClass().getClassLoader());
+        pipeline.getClass().getClassLoader(),
+        text -> System.err.println("warning: " + text)); // a test often has no log
   }
 }

@@ -6,6 +6,8 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Planner;
+import dev.troupe.mapreduce.pipeline.review.Review;
+import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.task.table.RecordColumns;
@@ -18,19 +20,22 @@ import org.apache.pekko.annotation.InternalApi;
 public final class Inputs {
   private final int count;
   private final Parameters parameters;
+  private final Review review;
 
-  private Inputs(int count, Parameters parameters) {
+  private Inputs(int count, Parameters parameters, Review review) {
+    this.review = review;
     this.count = count;
     this.parameters = parameters;
   }
 
   /** Plans the pipeline for so many inputs; throws an {@link InvalidJobException} for a mistake. */
   @InternalApi
-  public static Plan plan(Pipeline pipeline, int count, Parameters parameters) {
+  public static ReviewedPlan plan(Pipeline pipeline, int count, Parameters parameters) {
     String name = pipeline.getClass().getSimpleName();
+    Review review = new Review(pipeline);
     Output output;
     try {
-      output = pipeline.define(new Inputs(count, parameters));
+      output = pipeline.define(new Inputs(count, parameters, review));
     } catch (InvalidJobException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -40,11 +45,14 @@ public final class Inputs {
     if (output == null) {
       throw new InvalidJobException(name + ".define returns null, and not the result of write()");
     }
-    return Planner.plan(
-        name.isEmpty() || pipeline.getClass().isSynthetic() ? "pipeline" : name,
-        output.table(),
-        output.destination(),
-        count);
+    review.returned(output.destination());
+    Plan plan =
+        Planner.plan(
+            name.isEmpty() || pipeline.getClass().isSynthetic() ? "pipeline" : name,
+            output.table(),
+            output.destination(),
+            count);
+    return review.of(plan, parameters);
   }
 
   /**
@@ -60,7 +68,7 @@ public final class Inputs {
     if (!RecordColumns.isRow(row)) {
       throw site.mistake("read takes a record of your own, not " + row.getSimpleName());
     }
-    return new Table<>(source(position, InputKind.TABLE, type, site));
+    return new Table<>(source(position, InputKind.TABLE, type, site), false, review);
   }
 
   /** The rows of all inputs. */
@@ -70,7 +78,8 @@ public final class Inputs {
 
   /** The lines of one input of text. */
   public Table<String> lines(int position) {
-    return new Table<>(source(position, InputKind.TEXT, RowType.of(String.class), Site.ofCaller()));
+    return new Table<>(
+        source(position, InputKind.TEXT, RowType.of(String.class), Site.ofCaller()), false, review);
   }
 
   /** The lines of all inputs. */
@@ -86,7 +95,7 @@ public final class Inputs {
   private <T> Table<T> all(IntFunction<Table<T>> one) {
     List<Node> parts =
         IntStream.range(0, Math.max(1, count)).mapToObj(one).map(Table::node).toList();
-    return new Table<>(new Node.Union(parts, parts.get(0).type()));
+    return new Table<>(new Node.Union(parts, parts.get(0).type()), false, review);
   }
 
   private Node source(int position, InputKind kind, RowType type, Site site) {

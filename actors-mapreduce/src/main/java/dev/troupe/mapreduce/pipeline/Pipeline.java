@@ -9,7 +9,9 @@ import dev.troupe.mapreduce.pipeline.run.PipelineRun;
  * does, or on lists with {@link InMemory}.
  *
  * <p>Its functions run in tasks, perhaps more than once for a row, so their results must follow
- * from their arguments. Local variables that they use are serialized once, before the first task.
+ * from their arguments. The local variables and the fields of the pipeline that they use are
+ * serialized once, when {@code define} has returned, and each task gets a copy. Static fields are
+ * not.
  */
 public interface Pipeline extends Chain {
 

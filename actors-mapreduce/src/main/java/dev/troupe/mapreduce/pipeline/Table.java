@@ -17,6 +17,7 @@ import dev.troupe.mapreduce.pipeline.operator.Step;
 import dev.troupe.mapreduce.pipeline.operator.Where;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Node;
+import dev.troupe.mapreduce.pipeline.review.Review;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
@@ -30,14 +31,20 @@ import java.util.Optional;
 public final class Table<T> {
   private final Node node;
   private final boolean broadcast;
+  private final Review review;
 
-  Table(Node node) {
-    this(node, false);
-  }
-
-  private Table(Node node, boolean broadcast) {
+  Table(Node node, boolean broadcast, Review review) {
+    review.made(node, node.sources());
+    this.review = review;
     this.node = node;
     this.broadcast = broadcast;
+  }
+
+  /** The same rows, for a broadcast. */
+  private Table(Table<T> small) {
+    node = small.node;
+    broadcast = true;
+    review = small.review;
   }
 
   Node node() {
@@ -76,7 +83,7 @@ public final class Table<T> {
               "union needs one type of rows, not %s and %s"
                   .formatted(node.type(), other.node.type()));
     }
-    return new Table<>(new Node.Union(List.of(node, other.node), node.type()), broadcast);
+    return new Table<>(new Node.Union(List.of(node, other.node), node.type()), broadcast, review);
   }
 
   /** One of each set of equal rows. */
@@ -118,7 +125,7 @@ public final class Table<T> {
    * needs no shuffle. It may take a quarter of a task's heap.
    */
   public Table<T> broadcast() {
-    return new Table<>(node, true);
+    return new Table<>(this);
   }
 
   /**
@@ -151,7 +158,9 @@ public final class Table<T> {
    * @param foldersBy columns whose values name folders such as {@code day=2026-12-01}
    */
   public Output write(OutputKind kind, String... foldersBy) {
-    return new Output(node, Destination.of(kind, List.of(foldersBy), node.type(), Site.ofCaller()));
+    Destination result = Destination.of(kind, List.of(foldersBy), node.type(), Site.ofCaller());
+    review.made(result, List.of(node));
+    return new Output(node, result);
   }
 
   private <R> Table<R> joined(
@@ -165,11 +174,14 @@ public final class Table<T> {
     if (broadcast && !right.broadcast) {
       throw join.site().mistake("only the right table of a join can be broadcast: swap the two");
     }
+    review.joined(join);
     return new Table<>(
         right.broadcast
             ? new Node.Broadcast(node, right.node, join.checkedForBroadcast())
             : new Node.Shuffled(
-                List.of(node, right.node), BucketJoin.of(join), join.result().result()));
+                List.of(node, right.node), BucketJoin.of(join), join.result().result()),
+        false,
+        review);
   }
 
   <R> Table<R> aggregated(GroupKey key, Class<R> result, List<Aggregate<T, ?>> aggregates) {
@@ -183,10 +195,10 @@ public final class Table<T> {
   }
 
   <R> Table<R> shuffled(Shuffle shuffle, RowType type) {
-    return new Table<>(new Node.Shuffled(List.of(node), shuffle, type));
+    return new Table<>(new Node.Shuffled(List.of(node), shuffle, type), false, review);
   }
 
   private <R> Table<R> then(Step step, RowType type) {
-    return new Table<>(new Node.Stepped(node, step, type), broadcast);
+    return new Table<>(new Node.Stepped(node, step, type), broadcast, review);
   }
 }

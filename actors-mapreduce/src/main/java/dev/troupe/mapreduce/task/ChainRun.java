@@ -69,8 +69,13 @@ public final class ChainRun implements Steps {
     /**
      * Throws an {@link InvalidJobException} if the input is missing or refused, or if its files
      * surely do not fit the record.
+     *
+     * @return warnings of what only may be a slip
      */
-    void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters);
+    List<String> checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters);
+
+    /** Has the chain's classes, and takes its warnings. */
+    JobLoader loader();
   }
 
   private static final class StepFailed extends RuntimeException {

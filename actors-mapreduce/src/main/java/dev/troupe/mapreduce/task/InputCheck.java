@@ -43,6 +43,9 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class InputCheck {
 
+  /** With this parameter it also warns of times that have nanoseconds. */
+  public static final String MICROSECONDS = "job.stage.microseconds";
+
   private static final String MAPPER = "(a check of the input)";
   private static final String ZONE = "input.time-zone";
   private static final Set<Kind> NUMBERS = EnumSet.range(Kind.INT, Kind.DOUBLE);
@@ -90,15 +93,18 @@ public final class InputCheck {
             "true".equals(parameters.get("job.skip-bad-records")));
   }
 
-  /** Throws an {@link InvalidJobException} if a job would refuse these files, or fail on them. */
-  public static void check(
+  /**
+   * Throws an {@link InvalidJobException} if a job would refuse these files, or fail on them.
+   * Returns its warnings.
+   */
+  public static List<String> check(
       LoggedInput input, Optional<Class<?>> row, Map<String, String> parameters, Source source) {
-    if (row.isPresent() && RecordColumns.isRow(row.get())) {
-      new InputCheck(source, row.get(), parameters).check(input);
-    }
+    return row.isPresent() && RecordColumns.isRow(row.get())
+        ? new InputCheck(source, row.get(), parameters).check(input)
+        : List.of();
   }
 
-  private void check(LoggedInput input) {
+  private List<String> check(LoggedInput input) {
     Inputs.check(job);
     input.tables().forEach(this::checkTable);
     InputFilter filter = InputFilter.of(job);
@@ -107,6 +113,11 @@ public final class InputCheck {
             .filter(file -> !input.logged().containsKey(file.path()))
             .filter(file -> file.length() > 0 && !filter.excludesFolder(file.path()))
             .toList();
+    checkFiles(files);
+    return new InputDoubts(source, job, components).of(input, files);
+  }
+
+  private void checkFiles(List<FileTree.Entry> files) {
     if (files.isEmpty()) {
       return;
     }

@@ -143,6 +143,14 @@ public final class JobLoader implements AutoCloseable {
     ParameterWarnings.of(chain).forEach(this::warnOnce);
   }
 
+  /** A warning if a pipeline's code uses a class that its jars lack. */
+  @InternalApi
+  public Optional<String> missingLibrary(String pipeline, Map<String, String> parameters) {
+    return loader instanceof JobClassLoader ofJars
+        ? LibraryCheck.check(List.of(pipeline), parameters, ofJars)
+        : Optional.empty();
+  }
+
   private void warnOfParameters(JobSpec spec) {
     ParameterWarnings.of(spec).forEach(this::warnOnce);
     if (!described) { // the later steps of a chain inherit its parameters, and read other files

@@ -236,9 +236,11 @@ public final class KeySample {
           while (reader.bytesRead() <= mostBytes && goesOn(reader::next, cutOff)) {
             try {
               mapper.map(reader.key(), reader.value(), context);
-            } catch (Exception e) {
-              failedOn.set(reader.where());
-              throw e;
+            } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
+              if (!task.job().skipBadRecords()) { // else the map task skips the record, or fails
+                failedOn.set(reader.where());
+                throw e;
+              }
             }
           }
           mapper.end(context);

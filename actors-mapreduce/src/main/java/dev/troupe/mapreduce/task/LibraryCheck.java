@@ -105,12 +105,18 @@ final class LibraryCheck {
    * @return the same as a warning, if only a condition leads to that use
    */
   static Optional<String> check(JobSpec job, JobClassLoader defining) {
+    return check(JobClasses.names(job), job.parameters(), defining);
+  }
+
+  /** The same for these classes. */
+  static Optional<String> check(
+      List<String> types, Map<String, String> parameters, JobClassLoader defining) {
     Optional<String> warning = Optional.empty();
-    if (job.parameters().getOrDefault(PARAMETER, "").equals("false")) {
+    if (parameters.getOrDefault(PARAMETER, "").equals("false")) {
       return warning;
     }
     try (JobClassLoader ofTasks = defining.fresh()) {
-      for (String type : JobClasses.names(job)) {
+      for (String type : types) {
         String name = type.replace('.', '/');
         Optional<String> found = new LibraryCheck(ofTasks, authorOf(name)).follow(name);
         warning = warning.or(() -> found);

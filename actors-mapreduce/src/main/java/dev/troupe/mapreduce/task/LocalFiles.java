@@ -74,9 +74,9 @@ public final class LocalFiles {
   }
 
   /** See {@link ChainRun.Backend#checkInput}. */
-  static void check(String input, Optional<Class<?>> row, Map<String, String> parameters)
+  static List<String> check(String input, Optional<Class<?>> row, Map<String, String> parameters)
       throws IOException {
-    InputCheck.check(
+    return InputCheck.check(
         LocalTree.await(
             LoggedInput.of(new LocalTree(), List.of(NativeText.fileName(input)), parameters)),
         row,

@@ -89,9 +89,10 @@ record LocalSteps(
   }
 
   @Override
-  public void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters) {
+  public List<String> checkInput(
+      String input, Optional<Class<?>> row, Map<String, String> parameters) {
     try {
-      LocalFiles.check(input, row, parameters);
+      return LocalFiles.check(input, row, parameters);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -131,12 +131,12 @@ final class ParameterWarnings {
         || known.endsWith(name.substring(name.indexOf('.')));
   }
 
-  private static String letters(String name) {
+  static String letters(String name) {
     return name.toLowerCase(Locale.ROOT).replace(".", "").replace("-", "").replace("_", "");
   }
 
   /** Levenshtein's, with a swap of neighbours as one edit. */
-  private static int distance(String a, String b) {
+  static int distance(String a, String b) {
     int[][] edits = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {
       for (int j = 0; j <= b.length(); j++) {

@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.pipeline.run.StageClasses;
+import dev.troupe.mapreduce.pipeline.type.Site;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Tells the faults of user code from those of the engine, of its input and of the job. */
@@ -20,19 +22,38 @@ final class TaskFaults {
     try {
       return FormerRules.during(job, task);
     } catch (FaultException e) {
-      throw new TaskFailure(e.fault(), e);
+      Fault fault = e.fault();
+      throw new TaskFailure(fault.kind() == Fault.Kind.BAD_JOB ? badJob(job, e) : fault, e);
     } catch (InvalidJobException e) {
-      throw new TaskFailure(Fault.of(Fault.Kind.BAD_JOB, e.getMessage()), e);
+      throw new TaskFailure(badJob(job, e), e);
     } catch (UserCodeException e) {
-      throw userCode(who, status, e.getCause());
+      throw userCode(who, isStage, status, e.getCause());
     } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
-      throw userCode(who, status, e);
+      throw userCode(who, isStage, status, e);
     }
   }
 
-  private static TaskFailure userCode(String who, TaskStatus status, Throwable thrown) {
+  /** Begins with the line of a pipeline's step, unless it names a line itself. */
+  private static Fault badJob(JobSpec job, RuntimeException e) {
+    Fault own =
+        e instanceof FaultException known
+            ? known.fault()
+            : Fault.of(Fault.Kind.BAD_JOB, e.getMessage());
+    return Site.blamedFor(e)
+        .or(() -> e instanceof FaultException ? StageClasses.siteOfOutput(job) : Optional.empty())
+        .filter(site -> !String.valueOf(own.text()).matches("(?s)\\S+:\\d+: .*"))
+        .map(site -> Fault.of(Fault.Kind.BAD_JOB, site + ": " + own.text()))
+        .orElse(own);
+  }
+
+  private static TaskFailure userCode(
+      String who, boolean isStage, TaskStatus status, Throwable thrown) {
     long record = status.record();
     String where = record < 0 ? who + " fails" : who + " fails on record " + record;
-    return new TaskFailure(UserTrace.fault(thrown, where, record), thrown);
+    return new TaskFailure(
+        isStage
+            ? UserTrace.ofPipeline(thrown, where, record)
+            : UserTrace.fault(thrown, where, record),
+        thrown);
   }
 }

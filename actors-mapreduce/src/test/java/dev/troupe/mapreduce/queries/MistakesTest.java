@@ -8,13 +8,14 @@ import static dev.troupe.mapreduce.pipeline.Aggregate.sum;
 import static dev.troupe.mapreduce.pipeline.Condition.is;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.pipeline.InMemory;
 import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.pipeline.Table;
 import dev.troupe.mapreduce.task.LocalRunner;
-import java.io.IOException;
+import dev.troupe.mapreduce.task.TaskFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -51,13 +52,8 @@ class MistakesTest {
 
   @TempDir Path folder;
 
-  /** The message's line must have this code. */
-  private static void assertNames(Throwable thrown, String code) throws IOException {
-    String line = thrown.getMessage().replaceFirst("(?s).*?MistakesTest\\.java:(\\d+).*", "$1");
-    Path source =
-        Path.of("src/test/java", MistakesTest.class.getName().replace('.', '/') + ".java");
-    assertThat(line).matches("\\d+");
-    assertThat(Files.readAllLines(source).get(Integer.parseInt(line) - 1)).contains(code);
+  private static void assertNames(Throwable thrown, String code) {
+    assertThat(SourceLines.named(thrown.getMessage())).contains(code);
   }
 
   private static void assertRefused(Pipeline pipeline, String code, String cause, Sale... rows) {
@@ -197,6 +193,51 @@ class MistakesTest {
         .hasMessageContaining("/ by zero")
         .hasMessageContaining("in.csv")
         .satisfies(thrown -> assertNames(thrown, "6 / sale.units"));
+  }
+
+  @Test
+  void soDoesAFailureWithoutAFrameOfTheUsers() {
+    assertFailsAt(in -> in.lines().map(Long::valueOf).write(TEXT), "Long::valueOf");
+    assertFailsAt(in -> in.lines().where(Long::valueOf, is(1L)).write(TEXT), "is(1L)");
+    assertFailsAt(in -> in.lines().map(s -> new Price(null, 1)).distinct().write(CSV), "null, 1");
+    assertFailsAt(in -> in.lines().distinct().map(s -> new Price(null, 2)).write(CSV), "null, 2");
+    assertFailsAt(in -> in.lines().aggregate(sum(Long::valueOf)).write(CSV), "sum(Long");
+    assertFailsAt(in -> in.lines().map(s -> (String) null).write(CSV), "(String) null");
+    assertFailsAt(in -> in.lines().map(s -> new Trip(null, s)).write(CSV), "from.strip()");
+    assertFailsAt(
+        in ->
+            in.lines()
+                .join(in.lines(), s -> 1, s -> 1, System::getProperty)
+                .map(Long::decode)
+                .write(CSV),
+        "decode");
+  }
+
+  private void assertFailsAt(Pipeline pipeline, String code) {
+    TaskFailure failure =
+        catchThrowableOfType(TaskFailure.class, () -> runOn("a", pipeline, Map.of()));
+    assertNames(failure, code);
+    assertThat(
+            failure
+                .fault()
+                .trace()
+                .lines()
+                .filter(
+                    line -> line.contains("at dev.troupe") || line.contains("MistakesTest.java")))
+        .first()
+        .asString()
+        .contains("MistakesTest.java");
+  }
+
+  @Test
+  void aWrongParameterOfTheLastStageIsFoundBeforeAnyTask() {
+    Pipeline pipeline =
+        in -> in.read(Sale.class).filter(s -> seen(s)).aggregate(count()).distinct().write(TEXT);
+    for (String name : List.of("output.compression", "job.reducers")) {
+      assertThatThrownBy(() -> runOn("shop,units\na,1\n", pipeline, Map.of(name, "10001")))
+          .hasMessageContaining(name);
+    }
+    assertThat(ROWS_SEEN).hasValue(0);
   }
 
   @Test

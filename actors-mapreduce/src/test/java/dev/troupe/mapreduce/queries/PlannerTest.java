@@ -45,7 +45,7 @@ class PlannerTest {
               .write(CSV);
 
   private static String explain(Pipeline pipeline, String... inputs) {
-    Plan plan = Inputs.plan(pipeline, inputs.length, new Parameters(Map.of()));
+    Plan plan = Inputs.plan(pipeline, inputs.length, new Parameters(Map.of())).plan();
     return String.join("\n", plan.explain(List.of(inputs))).replaceAll(" at \\S+\\.java:\\d+", "");
   }
 

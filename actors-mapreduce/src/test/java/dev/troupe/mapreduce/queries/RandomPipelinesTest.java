@@ -29,25 +29,20 @@ class RandomPipelinesTest {
   }
 
   @Test
-  void onLists() {
-    seeds(150)
-        .forEach(
-            seed -> {
-              RandomQuery query = new RandomQuery(seed);
-              check(seed, query, InMemory.run(query, query.inputs.toArray(List<?>[]::new)));
-            });
-  }
-
-  @Test
-  void asJobsWhateverTheFiles(@TempDir Path folder) throws Exception {
-    for (long seed : seeds(12).toArray()) {
-      RandomQuery query = new RandomQuery(seed);
-      Map<String, String> few = run(query, 1, folder.resolve(seed + "-few"));
-      check(
-          seed,
-          query,
-          few.values().stream().flatMap(String::lines).map(line -> parse(line)).toList());
-      Map<String, String> many = run(query, 5, folder.resolve(seed + "-many"));
+  void onListsAndAsJobsWhateverTheFiles(@TempDir Path folder) throws Exception {
+    for (long seed : seeds(15).toArray()) {
+      RandomQuery query = new RandomQuery();
+      List<Object> listed =
+          InMemory.run(
+              query,
+              RandomQuery.parameters(seed),
+              RandomQuery.inputs(seed).toArray(List<?>[]::new));
+      check(seed, query, listed);
+      Map<String, String> few = run(seed, 1, folder.resolve(seed + "-few"));
+      assertThat(few.values().stream().flatMap(String::lines).map(line -> parse(line)).toList())
+          .as("seed %s", seed)
+          .isEqualTo(listed);
+      Map<String, String> many = run(seed, 5, folder.resolve(seed + "-many"));
       if (query.ordered || few.keySet().stream().anyMatch(name -> name.startsWith("part-m"))) {
         // Ranges follow a sample of the files, and a stage that only maps has a part for each.
         assertThat(String.join("", many.values()))
@@ -71,24 +66,19 @@ class RandomPipelinesTest {
   }
 
   /** The output's files, for inputs that are cut into so many. */
-  private static Map<String, String> run(RandomQuery query, int files, Path folder)
-      throws Exception {
+  private static Map<String, String> run(long seed, int files, Path folder) throws Exception {
     List<String> inputs = new ArrayList<>();
-    for (List<Row> rows : query.inputs) {
+    for (List<Row> rows : RandomQuery.inputs(seed)) {
       Path input = Files.createDirectories(folder.resolve("in-" + inputs.size()));
       for (int i = 0; i < files; i++) {
         List<Row> part = rows.subList(rows.size() * i / files, rows.size() * (i + 1) / files);
-        Files.write(input.resolve(i + ".jsonl"), part.stream().map(row -> json(row)).toList());
+        Files.write(input.resolve(i + ".jsonl"), part.stream().map(Row::toString).toList());
       }
       inputs.add(input.toString());
     }
-    LocalRunner.run(query, inputs, folder.resolve("out").toString(), Map.of());
+    LocalRunner.run(
+        new RandomQuery(), inputs, folder.resolve("out").toString(), RandomQuery.parameters(seed));
     return Outputs.of(folder.resolve("out"));
-  }
-
-  private static String json(Row row) {
-    return "{\"key\":%s,\"tag\":\"%s\",\"n\":%s,\"x\":%s}"
-        .formatted(row.key().orElse(null), row.tag().replace("\0", "\\u0000"), row.n(), row.x());
   }
 
   private static Row parse(String line) {

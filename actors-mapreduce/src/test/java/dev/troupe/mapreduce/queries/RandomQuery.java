@@ -17,6 +17,7 @@ import static dev.troupe.mapreduce.pipeline.Ordering.ascending;
 import static dev.troupe.mapreduce.pipeline.Ordering.descending;
 
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.pipeline.Aggregate;
 import dev.troupe.mapreduce.pipeline.Fn;
 import dev.troupe.mapreduce.pipeline.Inputs;
 import dev.troupe.mapreduce.pipeline.Ordering;
@@ -30,23 +31,39 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Draws a pipeline and its inputs from a seed, and evaluates it with plain collections. */
-final class RandomQuery implements Pipeline {
+/**
+ * Draws a pipeline, its parameters and its inputs from a seed, and evaluates it with plain
+ * collections. It needs only the API, so that {@code mr run} takes this file.
+ */
+public final class RandomQuery implements Pipeline {
   static final int INPUTS = 3;
   private static final int MOST_ROWS = 3_000;
   private static final List<String> TAGS =
       List.of("", "a", "ab", "b", "a\0b", "é", "x".repeat(300));
 
-  record Row(Optional<Long> key, String tag, long n, double x) {}
+  record Row(Optional<Long> key, String tag, long n, double x) {
+    /** A line of JSON. */
+    @Override
+    public String toString() {
+      return "{\"key\":%s,\"tag\":\"%s\",\"n\":%s,\"x\":%s}"
+          .formatted(key.orElse(null), tag.replace("\0", "\\u0000"), n, x);
+    }
+  }
+
+  record Batch(List<Row> rows) {}
+
+  record Counts(Map<Both, Long> rows) {}
 
   record Both(Optional<Long> key, String tag) {}
 
@@ -64,8 +81,9 @@ final class RandomQuery implements Pipeline {
   /** A table, and the rows that it must have. */
   private record Known(Table<Row> table, List<Row> rows) {}
 
-  private final long seed;
-  final List<List<Row>> inputs = new ArrayList<>();
+  private List<List<Row>> inputs;
+  private boolean skips;
+  private long divisor;
   private Random random;
   private List<Known> made;
 
@@ -74,15 +92,28 @@ final class RandomQuery implements Pipeline {
 
   boolean ordered;
 
-  RandomQuery(long seed) {
-    this.seed = seed;
-    random = new Random(new SplittableRandom(~seed).nextLong());
-    for (int i = 0; i < INPUTS; i++) {
-      inputs.add(Stream.generate(this::row).limit(random.nextInt(5) == 0 ? 0 : 60).toList());
-    }
+  /** The rows of each input. */
+  public static List<List<Row>> inputs(long seed) {
+    Random random = new Random(new SplittableRandom(~seed).nextLong());
+    return Stream.generate(
+            () ->
+                Stream.generate(() -> row(random)).limit(random.nextInt(5) == 0 ? 0 : 60).toList())
+        .limit(INPUTS)
+        .toList();
   }
 
-  private Row row() {
+  /** The seed itself, and parameters that no operator may trip over. */
+  public static Map<String, String> parameters(long seed) {
+    SplittableRandom random = new SplittableRandom(seed).split();
+    return Map.of(
+        "seed", String.valueOf(seed),
+        "job.reducers", String.valueOf(random.nextInt(1, 5)),
+        "job.split-bytes", random.nextBoolean() ? "0" : "3000",
+        "job.skip-bad-records", String.valueOf(random.nextBoolean()),
+        "record.max-bytes", random.nextBoolean() ? "16777216" : "4000");
+  }
+
+  private static Row row(Random random) {
     return new Row(
         random.nextInt(5) == 0 ? Optional.empty() : Optional.of(random.nextLong(-3, 12)),
         TAGS.get(random.nextInt(TAGS.size())),
@@ -92,6 +123,10 @@ final class RandomQuery implements Pipeline {
 
   @Override
   public Output define(Inputs in) {
+    long seed = in.parameters().get("seed", 0);
+    inputs = inputs(seed);
+    skips = Boolean.parseBoolean(in.parameters().get("job.skip-bad-records"));
+    divisor = 2L + Math.floorMod(seed, 3);
     random = new Random(new SplittableRandom(seed).nextLong());
     made = new ArrayList<>();
     Known all = source(in, 0);
@@ -108,7 +143,23 @@ final class RandomQuery implements Pipeline {
   }
 
   private Known source(Inputs in, int position) {
-    return steps(new Known(in.read(position, Row.class), inputs.get(position)));
+    Table<Row> table = in.read(position, Row.class);
+    List<Row> rows = inputs.get(position);
+    return steps(
+        skips
+            ? new Known(table.map(RandomQuery::unlessBad), keep(rows, row -> !isBad(row)))
+            : new Known(table, rows));
+  }
+
+  private static boolean isBad(Row row) {
+    return row.n == 0 && row.tag.equals("a");
+  }
+
+  private static Row unlessBad(Row row) {
+    if (isBad(row)) {
+      throw new IllegalArgumentException("a bad row");
+    }
+    return row;
   }
 
   private Known steps(Known from) {
@@ -124,8 +175,10 @@ final class RandomQuery implements Pipeline {
     long n = random.nextInt(-3, 3);
     int count = random.nextInt(1, 30);
     boolean down = random.nextBoolean();
-    return switch (random.nextInt(12)) {
-      case 0 -> new Known(table.filter(row -> row.n % 3 != n), keep(rows, row -> row.n % 3 != n));
+    return switch (random.nextInt(14)) {
+      case 0 ->
+          new Known(
+              table.filter(row -> row.n % divisor != n), keep(rows, row -> row.n % divisor != n));
       case 1 ->
           new Known(
               table.where(Row::key, present(between(n, 9L))).where(Row::n, atLeast(n)),
@@ -154,6 +207,14 @@ final class RandomQuery implements Pipeline {
               byGroup(rows, Row::tag, group -> running(first(group, group.size(), down))));
       case 9 -> totals(table, rows);
       case 10 -> whole(table, rows);
+      case 11 ->
+          new Known(
+              table
+                  .groupBy(Row::n)
+                  .inOrder(order(down), Batch.class, RandomQuery::inOneList)
+                  .flatMap(Row.class, Batch::rows),
+              rows);
+      case 12 -> counted(table, rows);
       default ->
           new Known(
               table
@@ -163,6 +224,40 @@ final class RandomQuery implements Pipeline {
                       (key, hash) -> new Row(Optional.of(key), "", hash, 1)),
               byGroup(rows, Row::n, RandomQuery::plainHash));
     };
+  }
+
+  /** Passes on the same list again and again. */
+  private static void inOneList(Long key, Iterable<Row> rows, Consumer<Batch> out) {
+    List<Row> list = new ArrayList<>();
+    for (Row row : rows) {
+      list.add(row);
+      out.accept(new Batch(list));
+      list.clear();
+    }
+  }
+
+  private static Known counted(Table<Row> table, List<Row> rows) {
+    Aggregate<Row, Counts> counts =
+        custom(
+            new Counts(Map.of()),
+            (all, row) -> add(all, Map.of(new Both(row.key, ""), 1L)),
+            (all, more) -> add(all, more.rows),
+            all -> all);
+    return new Known(
+        table
+            .aggregate(counts)
+            .flatMap(
+                Row.class,
+                all ->
+                    all.rows.entrySet().stream()
+                        .map(one -> new Row(one.getKey().key, "", one.getValue(), 0))
+                        .toList()),
+        byGroup(rows, Row::key, group -> List.of(new Row(group.get(0).key, "", group.size(), 0))));
+  }
+
+  private static Counts add(Counts all, Map<Both, Long> more) {
+    more.forEach((key, count) -> all.rows.merge(key, count, Long::sum));
+    return all;
   }
 
   private static List<Row> plainHash(List<Row> group) {

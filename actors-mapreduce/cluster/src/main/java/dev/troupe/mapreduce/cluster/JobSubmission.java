@@ -227,8 +227,14 @@ public record JobSubmission(
     }
 
     @Override
-    public void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters) {
-      new ClusterInput(files).check(input, row, parameters);
+    public List<String> checkInput(
+        String input, Optional<Class<?>> row, Map<String, String> parameters) {
+      return new ClusterInput(files).check(input, row, parameters);
+    }
+
+    @Override
+    public JobLoader loader() {
+      return loader;
     }
 
     @Override

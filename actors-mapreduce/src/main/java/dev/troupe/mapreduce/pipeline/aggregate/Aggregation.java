@@ -164,6 +164,7 @@ public record Aggregation(
       Accumulator[] states = accumulators.get();
       while (values.hasNext()) {
         ByteSource in = new ByteSource(values.next());
+        task.alive();
         int channel = in.next();
         if (channel > 0) {
           receivers.get(channel - 1).receive(in);

@@ -5,12 +5,14 @@ import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
+import dev.troupe.mapreduce.task.type.MapKeyOrder;
 import dev.troupe.mapreduce.task.type.RecordAccess;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -94,7 +96,11 @@ public final class Fold extends Aggregator {
     if (value instanceof List<?> list) {
       return new ArrayList<>(list.stream().map(Fold::modifiable).toList());
     } else if (value instanceof Map<?, ?> map) {
-      Map<Object, Object> copy = new TreeMap<>();
+      Map<Object, Object> copy =
+          new TreeMap<>(
+              map instanceof SortedMap<?, ?> sorted && sorted.comparator() == null
+                  ? null
+                  : MapKeyOrder.INSTANCE);
       map.forEach((key, own) -> copy.put(key, modifiable(own)));
       return copy;
     } else if (value instanceof Optional<?> optional) {

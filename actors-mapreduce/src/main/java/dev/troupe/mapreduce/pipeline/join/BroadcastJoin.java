@@ -74,12 +74,10 @@ public record BroadcastJoin(JoinSpec join, int stage) implements Step {
       if (row == BuildTable.NONE && join.kind() == JoinKind.LEFT) {
         output.accept(left, null);
       }
-      for (int count = 1; row != BuildTable.NONE; count++) {
+      while (row != BuildTable.NONE) {
         output.accept(left, table.row(row));
         row = table.next(row, key.array(), 0, key.length());
-        if (count % Task.ROWS_BETWEEN_SIGNS == 0) {
-          task.alive();
-        }
+        task.alive();
       }
     };
   }
@@ -88,7 +86,7 @@ public record BroadcastJoin(JoinSpec join, int stage) implements Step {
     JoinSide.KeyWriter keys = join.right().keyWriter();
     Codec<Object> codec = join.right().rows().codec();
     List<byte[]> blocks = new ArrayList<>();
-    ByteSink block = task.newSink();
+    ByteSink block = new ByteSink(Integer.MAX_VALUE - 8); // it stays in this task
     block.put(Entries.RIGHT);
     Consumer<Object> add =
         row -> {
@@ -101,7 +99,7 @@ public record BroadcastJoin(JoinSpec join, int stage) implements Step {
             block.cutTo(Entries.FIRST);
           }
         };
-    task.broadcast(stage, RowBlocks.reader(join.right().rows(), add));
+    task.broadcast(stage, RowBlocks.reader(join.right().rows(), add, task));
     if (block.length() > Entries.FIRST) {
       blocks.add(block.toBytes());
     }

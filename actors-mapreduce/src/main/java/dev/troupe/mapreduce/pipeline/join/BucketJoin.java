@@ -1,9 +1,11 @@
 package dev.troupe.mapreduce.pipeline.join;
 
+import dev.troupe.mapreduce.pipeline.operator.BlockLimits;
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.operator.Sink;
 import dev.troupe.mapreduce.pipeline.operator.Task;
+import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.task.sort.KeyHash;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codec;
@@ -36,6 +38,11 @@ public record BucketJoin(JoinSpec join) implements Shuffle {
   }
 
   @Override
+  public Site site() {
+    return join.site();
+  }
+
+  @Override
   public String describe() {
     return join.kind().method + " at " + join.site();
   }
@@ -59,6 +66,7 @@ public record BucketJoin(JoinSpec join) implements Shuffle {
     private final ByteSink key;
     private final ByteSink[] blocks;
     private final int blockBytes;
+    private final BlockLimits limits;
 
     Sender(JoinSpec join, int table, Task task) {
       this.table = table;
@@ -71,6 +79,7 @@ public record BucketJoin(JoinSpec join) implements Shuffle {
       key = task.newSink();
       blocks = new ByteSink[(int) task.parameters().get(BUCKETS, 1)];
       blockBytes = Math.min(LARGEST_BLOCK, BUFFERED_BYTES / blocks.length);
+      limits = BlockLimits.of(Entries.FIRST, blockBytes - blockBytes / 16, task);
     }
 
     @Override
@@ -91,24 +100,25 @@ public record BucketJoin(JoinSpec join) implements Shuffle {
         key.clear();
       }
       ByteSink block = blocks[bucket] != null ? blocks[bucket] : begin(bucket);
+      int last = block.length();
       Entries.append(key, row, codec, block);
-      if (block.length() >= blockBytes - blockBytes / 16) {
-        send(bucket);
+      if (block.length() >= limits.full()) {
+        send(bucket, last);
       }
     }
 
     private ByteSink begin(int bucket) {
-      blocks[bucket] = task.newSink();
+      blocks[bucket] = limits.newSink();
       blocks[bucket].put(table);
       return blocks[bucket];
     }
 
     /** The right table's blocks are sorted first. */
-    private void send(int bucket) {
+    private void send(int bucket, int last) {
       ByteSink block = blocks[bucket];
       byte[] group = ByteBuffer.allocate(Integer.BYTES).putInt(bucket).array();
-      task.emit(new ShuffleKey(group, new byte[] {(byte) (2 - table)}), block.toBytes());
-      block.cutTo(Entries.FIRST);
+      ShuffleKey to = new ShuffleKey(group, new byte[] {(byte) (2 - table)});
+      limits.send(block, last, bytes -> task.emit(to, bytes));
       if (block.array().length > 2 * blockBytes) { // large rows must not stay in every bucket
         blocks[bucket] = null;
       }
@@ -118,7 +128,7 @@ public record BucketJoin(JoinSpec join) implements Shuffle {
     public void finish() {
       for (int bucket = 0; bucket < blocks.length; bucket++) {
         if (blocks[bucket] != null && blocks[bucket].length() > Entries.FIRST) {
-          send(bucket);
+          send(bucket, Entries.FIRST);
         }
       }
     }

@@ -26,7 +26,6 @@ final class BucketReceiver implements Shuffle.Receiver {
   private final BuildTable table;
   private final BiConsumer<Object, Object> output;
   private final BitSet matchedRight = new BitSet();
-  private int matches;
 
   BucketReceiver(JoinSpec join, Consumer<Object> next, Task task) {
     this.task = task;
@@ -86,14 +85,13 @@ final class BucketReceiver implements Shuffle.Receiver {
           && (matchedLeft == null || !matchedLeft.get(number))) {
         output.accept(left.row(leftRows), null);
       }
-      if (number % Task.ROWS_BETWEEN_SIGNS == 0) {
-        task.alive();
-      }
+      task.alive();
     }
     if (kind == JoinKind.FULL) {
       for (int row = 0; row < table.size(); row++) {
         if (!matchedRight.get(row)) {
           output.accept(null, table.row(row));
+          task.alive();
         }
       }
       matchedRight.clear();
@@ -109,9 +107,7 @@ final class BucketReceiver implements Shuffle.Receiver {
       if (kind == JoinKind.FULL) {
         matchedRight.set(row);
       }
-      if (++matches % Task.ROWS_BETWEEN_SIGNS == 0) {
-        task.alive();
-      }
+      task.alive();
     }
   }
 

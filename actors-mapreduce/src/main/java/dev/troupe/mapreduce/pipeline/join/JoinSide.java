@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.pipeline.join;
 
 import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.pipeline.type.RowType;
+import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codec;
@@ -42,7 +43,13 @@ public record JoinSide(RowType rows, UserFunction key) implements Serializable {
   KeyWriter keyWriter() {
     Function<Object, Object> code = key.as();
     KeyWriter ofKey = writer(key.result());
-    return (row, out) -> ofKey.write(key.nonNull(code.apply(row)), out);
+    return (row, out) -> {
+      try {
+        return ofKey.write(key.nonNull(code.apply(row)), out);
+      } catch (RuntimeException e) {
+        throw Site.blame(key.site(), e);
+      }
+    };
   }
 
   private KeyWriter writer(RowType type) {

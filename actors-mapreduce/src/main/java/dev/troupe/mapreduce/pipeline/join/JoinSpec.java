@@ -45,11 +45,16 @@ public record JoinSpec(JoinKind kind, JoinSide left, JoinSide right, UserFunctio
   /** The user's function, for two rows of which a missing one is null. */
   BiConsumer<Object, Object> output(Consumer<Object> next) {
     BiFunction<Object, Object, Object> code = result.as();
-    return (leftRow, rightRow) ->
+    return (leftRow, rightRow) -> {
+      try {
         next.accept(
             result.nonNull(
                 code.apply(
                     kind == JoinKind.FULL ? Optional.ofNullable(leftRow) : leftRow,
                     kind == JoinKind.INNER ? rightRow : Optional.ofNullable(rightRow))));
+      } catch (RuntimeException e) {
+        throw Site.blame(site(), e);
+      }
+    };
   }
 }

@@ -29,7 +29,8 @@ public record OrderedRows(
     long limit,
     UserFunction function,
     Partitioning partitioning,
-    String describe)
+    String describe,
+    Site site)
     implements Shuffle {
   private static final long ALL = Long.MAX_VALUE;
 
@@ -78,7 +79,8 @@ public record OrderedRows(
       String name,
       Site site) {
     rows.checked(site, "the rows");
-    return new OrderedRows(rows, key, order, limit, function, partitioning, name + " at " + site);
+    return new OrderedRows(
+        rows, key, order, limit, function, partitioning, name + " at " + site, site);
   }
 
   @Override
@@ -152,6 +154,7 @@ public record OrderedRows(
       return (group, values) -> {
         for (long count = 0; count < limit && values.hasNext(); count++) {
           next.accept(codec.read(new ByteSource(values.next())));
+          task.alive();
         }
       };
     }
@@ -160,17 +163,22 @@ public record OrderedRows(
     return (group, values) ->
         code.apply(
             keys.read(new ByteSource(group.group())),
-            new Decoded(values, codec)::once,
-            row -> next.accept(function.nonNull(row)));
+            new Decoded(values, codec, task)::once,
+            row -> {
+              next.accept(function.nonNull(row));
+              task.alive();
+            });
   }
 
   /** The rows of one group. */
   private static final class Decoded implements Iterator<Object> {
     private final Iterator<byte[]> values;
     private final Codec<Object> codec;
+    private final Task task;
     private boolean taken;
 
-    Decoded(Iterator<byte[]> values, Codec<Object> codec) {
+    Decoded(Iterator<byte[]> values, Codec<Object> codec, Task task) {
+      this.task = task;
       this.values = values;
       this.codec = codec;
     }
@@ -191,6 +199,7 @@ public record OrderedRows(
 
     @Override
     public Object next() {
+      task.alive();
       return codec.read(new ByteSource(values.next()));
     }
   }

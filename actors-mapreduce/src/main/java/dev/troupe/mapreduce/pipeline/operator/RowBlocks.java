@@ -14,41 +14,48 @@ public final class RowBlocks implements Sink {
 
   private final Codec<Object> codec;
   private final Task task;
+  private final BlockLimits limits;
   private final ByteSink block;
 
   /** Emits blocks of such rows. */
   public RowBlocks(RowType rows, Task task) {
     this.task = task;
     codec = rows.codec();
-    block = task.newSink();
+    limits = BlockLimits.of(0, BLOCK_BYTES, task);
+    block = limits.newSink();
   }
 
   /** Passes on the rows of each block that it is given. */
-  public static Consumer<byte[]> reader(RowType rows, Consumer<Object> next) {
+  public static Consumer<byte[]> reader(RowType rows, Consumer<Object> next, Task task) {
     Codec<Object> codec = rows.codec();
     return block -> {
       ByteSource in = new ByteSource(block);
       while (in.remaining() > 0) {
         in.next();
         next.accept(codec.readPart(in));
+        task.alive();
       }
     };
   }
 
   @Override
   public void accept(Object row) {
+    int last = block.length();
     block.put(0); // a record without components has no bytes of its own
     codec.writePart(row, block);
-    if (block.length() >= BLOCK_BYTES) {
-      finish();
+    if (block.length() >= limits.full()) {
+      limits.send(block, last, this::emit);
     }
   }
 
   @Override
   public void finish() {
     if (block.length() > 0) {
-      task.emit(new ShuffleKey(ShuffleKey.none(), ShuffleKey.none()), block.toBytes());
-      block.clear();
+      limits.send(block, 0, this::emit);
     }
+  }
+
+  private void emit(byte[] bytes) {
+    task.emit(new ShuffleKey(ShuffleKey.none(), ShuffleKey.none()), bytes);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.pipeline.operator;
 
+import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,8 +19,12 @@ public final class RowSteps {
     public Consumer<Object> before(Consumer<Object> next, Task task) {
       Predicate<Object> code = test.as();
       return row -> {
-        if (code.test(row)) {
-          next.accept(row);
+        try {
+          if (code.test(row)) {
+            next.accept(row);
+          }
+        } catch (RuntimeException e) {
+          throw Site.blame(test.site(), e);
         }
       };
     }
@@ -36,7 +41,13 @@ public final class RowSteps {
     @Override
     public Consumer<Object> before(Consumer<Object> next, Task task) {
       Function<Object, Object> code = function.as();
-      return row -> next.accept(function.nonNull(code.apply(row)));
+      return row -> {
+        try {
+          next.accept(function.nonNull(code.apply(row)));
+        } catch (RuntimeException e) {
+          throw Site.blame(function.site(), e);
+        }
+      };
     }
 
     @Override
@@ -52,12 +63,13 @@ public final class RowSteps {
     public Consumer<Object> before(Consumer<Object> next, Task task) {
       Function<Object, Object> code = function.as();
       return row -> {
-        int count = 0;
-        for (Object made : (Iterable<?>) function.nonNull(code.apply(row))) {
-          next.accept(function.nonNull(made));
-          if (++count % Task.ROWS_BETWEEN_SIGNS == 0) {
+        try {
+          for (Object made : (Iterable<?>) function.nonNull(code.apply(row))) {
+            next.accept(function.nonNull(made));
             task.alive();
           }
+        } catch (RuntimeException e) {
+          throw Site.blame(function.site(), e);
         }
       };
     }

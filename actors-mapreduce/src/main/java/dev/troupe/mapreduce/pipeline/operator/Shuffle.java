@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.pipeline.operator;
 
+import dev.troupe.mapreduce.pipeline.type.Site;
 import java.io.Serializable;
 import java.util.Iterator;
 import java.util.function.Consumer;
@@ -36,6 +37,9 @@ public interface Shuffle extends Serializable {
 
   /** The reduce side, which passes its rows on. */
   Receiver receiver(Consumer<Object> next, Task task);
+
+  /** The user's line; null in the plan of a release that has not noted it. */
+  Site site();
 
   /** How its groups are divided. */
   Partitioning partitioning();

@@ -10,8 +10,6 @@ import org.apache.pekko.annotation.InternalApi;
 /** The task that an operator runs in. */
 @InternalApi
 public interface Task {
-  /** How many rows an operator may make of one before it calls {@link #alive}. */
-  int ROWS_BETWEEN_SIGNS = 4096;
 
   /** Sends a pair to the shuffle, or to the file that a later stage reads. */
   void emit(ShuffleKey key, byte[] value);
@@ -28,7 +26,7 @@ public interface Task {
   /** The job's parameters. */
   Parameters parameters();
 
-  /** Says that the task is still at work. */
+  /** Says that one more row is done: a user's function may be slow for each. */
   void alive();
 
   /** An empty buffer for one key or row. */

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.pipeline.operator;
 
+import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.table.RecordColumns;
@@ -52,7 +53,12 @@ public record Where(UserFunction column, ValueSet values) implements Step {
     Function<Object, Object> code = column.as();
     boolean optional = column.result().isOptional();
     return row -> {
-      Object value = column.nonNull(code.apply(row));
+      Object value;
+      try {
+        value = column.nonNull(code.apply(row));
+      } catch (RuntimeException e) {
+        throw Site.blame(column.site(), e);
+      }
       if (optional) {
         value = ((Optional<?>) value).orElse(null);
       }

@@ -29,6 +29,11 @@ public sealed interface Destination extends Serializable {
   /** Takes the rows of one task. */
   Sink open(Task task);
 
+  /** The user's line; null if it has none. */
+  default Site site() {
+    return null;
+  }
+
   /** A line for {@code --explain}. */
   String describe();
 
@@ -53,6 +58,11 @@ public sealed interface Destination extends Serializable {
     @Override
     public Sink open(Task task) {
       return shuffle.sender(table, task);
+    }
+
+    @Override
+    public Site site() {
+      return shuffle.site();
     }
 
     @Override

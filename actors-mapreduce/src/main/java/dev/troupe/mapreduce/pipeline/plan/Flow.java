@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
 import dev.troupe.mapreduce.pipeline.operator.Sink;
 import dev.troupe.mapreduce.pipeline.operator.Step;
 import dev.troupe.mapreduce.pipeline.operator.Task;
+import dev.troupe.mapreduce.pipeline.type.Site;
 import java.io.Serializable;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,14 +20,20 @@ public record Flow(List<Step> steps, Destination end) implements Serializable {
   public static final class Running {
     private final Sink end;
     private final Consumer<Object> first;
+    private final Site site;
     private long rows;
 
     private Running(Flow flow, Task task) {
       end = flow.end.open(task);
+      site = flow.end.site();
       Consumer<Object> next =
           row -> {
             rows++;
-            end.accept(row);
+            try {
+              end.accept(row);
+            } catch (RuntimeException e) {
+              throw Site.blame(site, e);
+            }
           };
       for (int i = flow.steps.size() - 1; i >= 0; i--) {
         next = flow.steps.get(i).before(next, task);
@@ -41,7 +48,11 @@ public record Flow(List<Step> steps, Destination end) implements Serializable {
 
     /** Ends the flow, and tells how many rows have reached its destination. */
     public long finish() {
-      end.finish();
+      try {
+        end.finish();
+      } catch (RuntimeException e) {
+        throw Site.blame(site, e);
+      }
       return rows;
     }
   }

@@ -16,6 +16,18 @@ public sealed interface Node {
   /** The type of its rows. */
   RowType type();
 
+  /** The tables that it is made of. */
+  default List<Node> sources() {
+    if (this instanceof Stepped stepped) {
+      return List.of(stepped.from);
+    } else if (this instanceof Broadcast join) {
+      return List.of(join.left, join.right);
+    } else if (this instanceof Union union) {
+      return union.parts;
+    }
+    return this instanceof Shuffled shuffled ? shuffled.tables : List.of();
+  }
+
   /** One of the pipeline's inputs. */
   @InternalApi
   record Source(int position, InputKind kind, RowType type, Site site)

@@ -2,21 +2,29 @@ package dev.troupe.mapreduce.pipeline.plan;
 
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.pipeline.type.FunctionStream;
 import dev.troupe.mapreduce.task.filter.RowFilter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
+import java.io.OutputStream;
 import java.io.Serializable;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The stages of a pipeline, in the order in which they run. The last one writes the result. */
 @InternalApi
 public record Plan(String name, List<Stage> stages) implements Serializable {
+
+  /** The pipeline's result. */
+  public Destination.Result result() {
+    return (Destination.Result) stages.get(stages.size() - 1).end();
+  }
 
   /** The inputs that it reads, once for each type. */
   public List<Node.Source> sources() {
@@ -34,18 +42,24 @@ public record Plan(String name, List<Stage> stages) implements Serializable {
    */
   public byte[] toBytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
-      out.writeObject(this);
+    write(bytes, seen -> {});
+    return bytes.toByteArray();
+  }
+
+  /** See {@link FunctionStream#write}. */
+  public List<Field> write(OutputStream out, Consumer<Object> observer) {
+    try {
+      return FunctionStream.write(this, out, observer);
     } catch (IOException e) {
       throw new InvalidJobException(name + " cannot be serialized for its tasks: " + e, e);
     }
-    return bytes.toByteArray();
   }
 
   /** Reads a plan whose functions are classes of this loader. Only a job's own task may do that. */
   public static Plan of(byte[] bytes, ClassLoader loader) {
+    ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
     try (ObjectInputStream in =
-        new ObjectInputStream(new ByteArrayInputStream(bytes)) {
+        new ObjectInputStream(rest) {
           @Override
           protected Class<?> resolveClass(ObjectStreamClass type)
               throws IOException, ClassNotFoundException {
@@ -56,7 +70,11 @@ public record Plan(String name, List<Stage> stages) implements Serializable {
             }
           }
         }) {
-      return (Plan) in.readObject();
+      Plan plan = (Plan) in.readObject();
+      while (rest.available() > 0) {
+        in.readObject(); // sets a field of the pipeline
+      }
+      return plan;
     } catch (IOException | ClassNotFoundException e) {
       throw new InvalidJobException(
           "the pipeline's plan cannot be read, so this worker has other classes than the submitter: "

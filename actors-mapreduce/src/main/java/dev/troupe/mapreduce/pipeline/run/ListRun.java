@@ -1,147 +1,219 @@
 package dev.troupe.mapreduce.pipeline.run;
 
+import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.pipeline.operator.RowBlocks;
-import dev.troupe.mapreduce.pipeline.operator.Shuffle;
-import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
-import dev.troupe.mapreduce.pipeline.operator.Task;
+import dev.troupe.mapreduce.commit.TableCommitter;
+import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
-import dev.troupe.mapreduce.pipeline.plan.Flow;
 import dev.troupe.mapreduce.pipeline.plan.Node;
-import dev.troupe.mapreduce.pipeline.plan.Plan;
-import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
+import dev.troupe.mapreduce.pipeline.type.RowType;
+import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.LocalRunner;
+import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TemporaryFolder;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
+import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.OutputColumns;
+import dev.troupe.mapreduce.task.table.ParquetValues;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.mapreduce.task.type.ByteSink;
+import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
-import dev.troupe.mapreduce.task.type.Codecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
-/** Runs a plan in the calling thread, with one task for each side of a shuffle. */
+/**
+ * A local run whose inputs and result are lists. Its input files have only the rows' numbers, since
+ * a format would change some values on their way in.
+ */
 @InternalApi
-public final class ListRun implements Task {
-  private static final Comparator<Pair> ORDER =
-      Comparator.comparing((Pair pair) -> pair.key.group(), Arrays::compareUnsigned)
-          .thenComparing(pair -> pair.key.order(), Arrays::compareUnsigned);
+public final class ListRun {
 
-  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-  private record Pair(ShuffleKey key, byte[] value) {}
+  private static final String PARAMETER = "job.stage.on-lists";
+  private static final int TASKS_PER_INPUT = 3;
+
+  /** A local run's tasks are in the thread that has begun it. */
+  private static final ThreadLocal<ListRun> CURRENT = new ThreadLocal<>();
 
   private final List<List<?>> inputs;
+  private final Destination.Result end;
   private final Parameters parameters;
-  private final Path scratch;
-  private final List<List<Pair>> outputs = new ArrayList<>();
+  private final UnaryOperator<Object> copy;
   private final List<Object> result = new ArrayList<>();
-  private List<Pair> emitted;
-  private Codec<Object> resultCodec;
+  private final List<Object> ofAttempt = new ArrayList<>();
 
-  private ListRun(List<List<?>> inputs, Parameters parameters, Path scratch) {
-    this.inputs = inputs;
+  /** Null unless the module that writes the output is missing. */
+  private final OutputColumns unwritten;
+
+  private ListRun(ReviewedPlan reviewed, List<List<?>> inputs, Parameters parameters) {
+    this.inputs = List.copyOf(inputs.stream().<List<?>>map(ArrayList::new).toList());
     this.parameters = parameters;
-    this.scratch = scratch;
+    end = reviewed.plan().result();
+    copy = copier(end.rows());
+    JobSpec writer = StageJob.writer(reviewed.plan(), parameters);
+    unwritten =
+        canWrite(writer) ? null : new OutputColumns(writer, Nothing.class, end.rows().raw());
+    reviewed.plan().sources().forEach(this::check);
   }
 
-  /** The rows of the result. The plan is serialized first, as it would be for a cluster. */
+  /** The rows of the result, in the order of its files. */
   public static List<Object> run(
-      Plan plan, List<List<?>> inputs, Parameters parameters, ClassLoader loader) {
-    StageJob.writer(plan, parameters);
-    try (TemporaryFolder scratch = TemporaryFolder.named("troupe-pipeline-")) {
-      ListRun run = new ListRun(inputs, parameters, scratch.path());
-      Plan.of(plan.toBytes(), loader).stages().forEach(run::run);
+      ReviewedPlan reviewed,
+      List<List<?>> inputs,
+      Parameters parameters,
+      ClassLoader classes,
+      Consumer<String> warnings) {
+    ListRun run = new ListRun(reviewed, inputs, parameters);
+    Chain chain = steps -> PipelineRun.run(reviewed, steps);
+    ListRun outer = CURRENT.get();
+    CURRENT.set(run);
+    try (TemporaryFolder folder = TemporaryFolder.named("troupe-pipeline-");
+        JobLoader loader = JobLoader.of(classes).warningsTo(warnings)) {
+      String output = folder.path().resolve("output").toString();
+      LocalRunner.toEnd(chain, run.files(folder.path()), output, run.ofStages(), loader);
       return Collections.unmodifiableList(run.result);
+    } catch (TaskFailure e) {
+      throw unchecked(e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CancellationException("the pipeline is interrupted");
+    } finally {
+      CURRENT.set(outer);
     }
   }
 
-  private void run(Stage stage) {
-    if (stage.end() instanceof Destination.Result end) {
-      resultCodec = Codecs.of(end.rows().reflected());
+  /** A test expects the exception that its function has thrown. */
+  private static RuntimeException unchecked(TaskFailure failure) {
+    if (failure.getCause() instanceof Error error) {
+      throw error;
     }
-    emitted = new ArrayList<>();
-    stage.feeds().forEach(this::map);
-    if (stage.shuffle() != null) {
-      List<Pair> pairs = emitted;
-      emitted = new ArrayList<>();
-      reduce(stage, pairs);
-    }
-    outputs.add(emitted);
+    return failure.fault().kind() == Fault.Kind.USER_CODE
+            && failure.getCause() instanceof RuntimeException thrown
+        ? thrown
+        : new InvalidJobException(failure.getMessage(), failure.getCause());
   }
 
-  private void map(Stage.Feed feed) {
-    if (feed.flow() == null) {
-      emitted.addAll(outputs.get(((Stage.Earlier) feed.origin()).stage() - 1));
-      return;
+  private static boolean canWrite(JobSpec writer) {
+    try {
+      if (OutputKinds.table(writer).orElse(null) == OutputKind.PARQUET) {
+        BinaryFormat.named(BinaryFormat.PARQUET);
+        TableCommitter.of(TableWrite.of("lists", writer));
+      }
+      return true;
+    } catch (InvalidJobException missingModule) {
+      return false;
     }
-    Flow.Running flow = feed.flow().open(this);
-    if (feed.origin() instanceof Stage.Earlier earlier) {
-      broadcast(earlier.stage(), RowBlocks.reader(earlier.rows(), flow.input()));
-    } else {
-      Node.Source source = (Node.Source) feed.origin();
-      for (Object row : inputs.get(source.position())) {
-        if (!source.type().raw().isInstance(row)) {
-          throw source
-              .site()
-              .mistake(
-                  "input %s must have rows of %s, but has %s"
-                      .formatted(source.position(), source.type(), row));
+  }
+
+  private void check(Node.Source source) {
+    for (Object row : inputs.get(source.position())) {
+      if (!source.type().raw().isInstance(row)) {
+        throw source
+            .site()
+            .mistake(
+                "input %s must have rows of %s, but has %s"
+                    .formatted(source.position(), source.type(), row));
+      }
+    }
+  }
+
+  private List<String> files(Path folder) throws IOException {
+    List<String> paths = new ArrayList<>();
+    for (List<?> rows : inputs) {
+      Path input = Files.createDirectory(folder.resolve("input-" + paths.size()));
+      int each = (rows.size() + TASKS_PER_INPUT - 1) / TASKS_PER_INPUT;
+      for (int task = 0; task < TASKS_PER_INPUT; task++) {
+        IntStream numbers = IntStream.range(task * each, Math.min(rows.size(), (task + 1) * each));
+        Files.write(input.resolve("rows-" + task), numbers.mapToObj(String::valueOf).toList());
+      }
+      paths.add(input.toString());
+    }
+    return paths;
+  }
+
+  private Map<String, String> ofStages() {
+    Map<String, String> all = new TreeMap<>(parameters.asMap());
+    all.keySet().removeIf(name -> name.startsWith("input.") || name.startsWith("csv."));
+    all.put(PARAMETER, "true");
+    if (unwritten != null) {
+      all.put(OutputKinds.KIND, "json-lines");
+      all.remove("output.compression");
+    }
+    return all;
+  }
+
+  /** The run that a stage with these parameters belongs to; null if it works on files. */
+  static ListRun of(Parameters ofStage) {
+    return ofStage.asMap().containsKey(PARAMETER) ? CURRENT.get() : null;
+  }
+
+  /** Gives the row whose number a line has, as a reader would: with lists that are its own. */
+  Function<Object, Object> rowsOf(Node.Source source) {
+    List<?> rows = inputs.get(source.position());
+    return copier(source.type()).compose(line -> rows.get(Integer.parseInt((String) line)));
+  }
+
+  /** An attempt begins; one that has failed before it leaves no rows. */
+  void begin() {
+    ofAttempt.clear();
+  }
+
+  /** Takes a row as it is now, since a file's writer has no later look at it either. */
+  void written(Object row) {
+    Object kept = ParquetValues.truncates(parameters) ? ParquetValues.truncated(row) : row;
+    if (unwritten != null) {
+      Object[] values = unwritten.row(Nothing.NOTHING, kept);
+      boolean nanos = TableParameters.writesNanos(parameters);
+      try {
+        for (int i = 0; i < values.length; i++) {
+          ParquetValues.check(values[i], unwritten.columns().get(i), nanos);
         }
-        flow.input().accept(row);
+      } catch (BadValue e) {
+        throw end.site().mistake("the output cannot be written: " + e.getMessage(), e);
       }
     }
-    flow.finish();
+    ofAttempt.add(copy.apply(kept));
   }
 
-  private void reduce(Stage stage, List<Pair> pairs) {
-    pairs.sort(ORDER);
-    Flow.Running flow = stage.after().open(this);
-    Shuffle.Receiver receiver = stage.shuffle().receiver(flow.input(), this);
-    int to = 0;
-    while (to < pairs.size()) {
-      int from = to;
-      ShuffleKey key = pairs.get(from).key;
-      while (to < pairs.size() && Arrays.equals(pairs.get(to).key.group(), key.group())) {
-        to++;
-      }
-      receiver.group(key, pairs.subList(from, to).stream().map(Pair::value).iterator());
+  void commit() {
+    result.addAll(ofAttempt);
+  }
+
+  private static UnaryOperator<Object> copier(RowType type) {
+    if (!type.isMutable()) {
+      return row -> row;
     }
-    receiver.finish();
-    flow.finish();
+    Codec<Object> codec = type.codec();
+    return row -> {
+      ByteSink bytes = new ByteSink(Integer.MAX_VALUE - 8);
+      try {
+        codec.write(row, bytes);
+      } catch (InvalidJobException | IllegalArgumentException hasNoTrueCopy) {
+        return row; // it has a null, or its constructor changes a value
+      }
+      return codec.read(new ByteSource(bytes.toBytes()));
+    };
   }
-
-  @Override
-  public void emit(ShuffleKey key, byte[] value) {
-    emitted.add(new Pair(key, value));
-  }
-
-  @Override
-  public void write(Object row) {
-    resultCodec.write(row, newSink()); // fails for a null, as a file's writer does
-    result.add(row);
-  }
-
-  @Override
-  public void broadcast(int stage, Consumer<byte[]> blocks) {
-    outputs.get(stage - 1).forEach(pair -> blocks.accept(pair.value));
-  }
-
-  @Override
-  public Path scratch() {
-    return scratch;
-  }
-
-  @Override
-  public Parameters parameters() {
-    return parameters;
-  }
-
-  @Override
-  public void alive() {}
 }

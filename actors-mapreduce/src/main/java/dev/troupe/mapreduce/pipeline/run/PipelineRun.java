@@ -12,9 +12,14 @@ import dev.troupe.mapreduce.pipeline.plan.Flow;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.InputCheck;
+import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +39,8 @@ public final class PipelineRun {
   /** Smaller outputs wait for the chain's end, as a deletion would only hold up the next stage. */
   private static final long LARGE_OUTPUT_BYTES = 64 << 20;
 
+  private static final int MOST_WARNINGS = 20;
+
   private final Plan plan;
   private final ChainRun chain;
   private final Map<Integer, Steps.Step> done = new TreeMap<>();
@@ -45,18 +52,33 @@ public final class PipelineRun {
   }
 
   /** Returns the last stage, once it has ended. */
-  public static Steps.Step run(Plan plan, Steps steps) throws InterruptedException {
+  public static Steps.Step run(ReviewedPlan reviewed, Steps steps) throws InterruptedException {
     if (!(steps instanceof ChainRun chain)) {
       throw new InvalidJobException("a pipeline needs the Steps that Troupe gives to a chain");
     }
+    Plan plan = reviewed.plan();
     byte[] bytes = plan.toBytes();
     chain.willWrite(StageJob.writer(plan, chain.parameters()));
-    plan.sources().forEach(source -> check(source, chain));
+    JobLoader classes = chain.backend().loader();
+    List<String> warnings = new ArrayList<>(reviewed.warnings());
+    warnings.forEach(classes::warnOnce); // they may explain a refusal of the input
+    if (ListRun.of(chain.parameters()) == null) {
+      plan.sources().forEach(source -> warnings.addAll(check(source, reviewed, chain)));
+      classes
+          .missingLibrary(reviewed.pipeline(), chain.parameters().asMap())
+          .ifPresent(warnings::add);
+      warnings.forEach(classes::warnOnce);
+    }
     String path = chain.save(bytes);
     // All stages see the values that the first driver has captured, such as the time of day.
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     Plan first = chain.backend().writtenEarlier(path).map(it -> Plan.of(it, loader)).orElse(plan);
-    return new PipelineRun(first, chain).run(path);
+    PipelineRun run = new PipelineRun(first, chain);
+    // Nobody may watch a run in the background begin, so its summary has them too.
+    warnings.stream()
+        .limit(MOST_WARNINGS)
+        .forEach(text -> run.summary.put(InputWarnings.OF_PIPELINE + text, 1L));
+    return run.run(path);
   }
 
   private Steps.Step run(String path) throws InterruptedException {
@@ -110,16 +132,23 @@ public final class PipelineRun {
         && ((Destination.Result) stage.end()).foldersBy().isEmpty();
   }
 
-  private static void check(Node.Source source, ChainRun chain) {
+  private static List<String> check(Node.Source source, ReviewedPlan reviewed, ChainRun chain) {
+    Map<String, String> parameters = new TreeMap<>(chain.parameters().asMap());
+    if (reviewed.needsMicroseconds()) {
+      parameters.put(InputCheck.MICROSECONDS, "true");
+    }
     try {
-      chain
+      return chain
           .backend()
           .checkInput(
               chain.inputs().get(source.position()),
               source.kind() == InputKind.TABLE
                   ? Optional.of(source.type().raw())
                   : Optional.empty(),
-              chain.parameters().asMap());
+              parameters)
+          .stream()
+          .map(text -> source.site() + ": " + text)
+          .toList();
     } catch (InvalidJobException e) {
       throw source.site().mistake(e.getMessage(), e);
     }

@@ -8,11 +8,16 @@ import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
+import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.type.RowType;
+import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.type.TypeArguments;
+import java.io.IOException;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -40,6 +45,20 @@ public final class StageClasses {
   /** Whether the job is that of one input, which is one of the pipeline's own. */
   public static boolean readsSource(JobSpec job) {
     return job.parameters().containsKey(StageJob.FEED) && job.input() != InputKind.PAIRS;
+  }
+
+  /** The line of {@code write}, for a task of the last stage: folders are written at its end. */
+  public static Optional<Site> siteOfOutput(JobSpec job) {
+    if (!job.parameters().containsKey(StageJob.OUTPUT_ROW)) {
+      return Optional.empty();
+    }
+    try {
+      Path plan = SideFiles.find(new Parameters(job.parameters()), StageJob.PLAN_FILE);
+      ClassLoader loader = Thread.currentThread().getContextClassLoader();
+      return Optional.of(Plan.of(Files.readAllBytes(plan), loader).result().site());
+    } catch (IOException | RuntimeException mustNotHideTheFault) {
+      return Optional.empty();
+    }
   }
 
   /** The part of a sort buffer that the job's tasks may use: broadcast tables take the rest. */

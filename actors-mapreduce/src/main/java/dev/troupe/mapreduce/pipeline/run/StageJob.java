@@ -25,6 +25,7 @@ import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.filter.RowFilter;
+import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.OutputColumns;
@@ -64,6 +65,7 @@ public record StageJob(
 
   private static final String REDUCERS = "job.reducers";
   private static final int USUAL_REDUCERS = 4;
+  private static final int MOST_REDUCERS = 10_000;
   private static final int BUCKETS_PER_REDUCER = 64;
   private static final int MOST_BUCKETS = 16_384;
 
@@ -80,15 +82,17 @@ public record StageJob(
    * all other stages have run.
    */
   static JobSpec writer(Plan plan, Parameters parameters) {
-    Destination.Result result =
-        (Destination.Result) plan.stages().get(plan.stages().size() - 1).end();
-    if (parameters.get(REDUCERS, 1) < 1) {
-      throw new InvalidJobException("a pipeline needs job.reducers of at least 1");
+    Destination.Result result = plan.result();
+    long reducers = parameters.get(REDUCERS, 1);
+    if (reducers < 1 || reducers > MOST_REDUCERS) {
+      throw new InvalidJobException(
+          "a pipeline needs job.reducers of at least 1, and at most " + MOST_REDUCERS);
     }
     Job writer = job -> writeResult(result, job.mapper(StageMapper.class).mapOnly());
     try {
       JobSpec spec =
           JobBuilder.describe(writer, List.of("/in"), "/out", parameters.asMap(), Optional.empty());
+      Inputs.check(spec);
       return TableWrite.withColumns(
           spec,
           OutputKinds.table(spec)
@@ -175,8 +179,9 @@ public record StageJob(
       own.accept(MapperInputs.SPLIT_BYTES, "0"); // the user has chosen a size for other files
       return;
     }
-    job.input(number, source.kind());
-    if (source.kind() == InputKind.TABLE) {
+    InputKind kind = ListRun.of(job.parameters()) == null ? source.kind() : InputKind.TEXT;
+    job.input(number, kind);
+    if (kind == InputKind.TABLE) {
       Class<?> row = source.type().raw();
       own.accept(INPUT_ROW, row.getName());
       own.accept(

@@ -9,10 +9,12 @@ import dev.troupe.mapreduce.task.WholeTaskMapper;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Runs one feed of a stage; {@link StageClasses} gives it its types. */
 final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V2> {
   private final ClassLoader loader;
+  private StageTask task;
   private boolean readsSource;
   private boolean writesResult;
 
@@ -31,7 +33,7 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   @Override
   @SuppressWarnings("unchecked") // The job's types follow the plan.
   public void begin(Context<K2, V2> context) {
-    StageTask task = new StageTask((Context<Object, Object>) context, null);
+    task = new StageTask((Context<Object, Object>) context, null);
     Stage stage = task.stage(loader);
     Stage.Feed feed = stage.feeds().get((int) task.parameters().get(StageJob.FEED, 0));
     writesResult = stage.shuffle() == null;
@@ -42,8 +44,11 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
     flow = feed.flow().open(task);
     input = flow.input();
     if (feed.origin() instanceof Stage.Earlier earlier) {
-      Consumer<byte[]> blocks = RowBlocks.reader(earlier.rows(), flow.input());
+      Consumer<byte[]> blocks = RowBlocks.reader(earlier.rows(), flow.input(), task);
       input = block -> blocks.accept((byte[]) block);
+    } else if (task.lists() != null) {
+      Function<Object, Object> listed = task.lists().rowsOf((Node.Source) feed.origin());
+      input = line -> flow.input().accept(listed.apply(line));
     }
   }
 
@@ -65,6 +70,7 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   @Override
   public void end(Context<K2, V2> context) {
     long passedOn = flow == null ? 0 : flow.finish();
+    task.finish();
     context.count(StageJob.ROWS_IN, rows);
     context.count(StageJob.ROWS_OUT, writesResult ? passedOn : 0);
   }

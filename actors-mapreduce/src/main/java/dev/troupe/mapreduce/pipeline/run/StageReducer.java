@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Flow;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.task.AttemptScoped;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ final class StageReducer<K3, V3> implements Reducer<ShuffleKey, byte[], K3, V3>,
   private StageTask task;
   private Flow.Running flow;
   private Shuffle.Receiver receiver;
+  private Site site;
   private boolean writesResult;
 
   StageReducer(ClassLoader loader) {
@@ -39,13 +41,18 @@ final class StageReducer<K3, V3> implements Reducer<ShuffleKey, byte[], K3, V3>,
     if (stage.shuffle() == null) { // it only writes the file of an empty result
       return;
     }
+    site = stage.shuffle().site();
     flow = stage.after().open(task);
     receiver = stage.shuffle().receiver(flow.input(), task);
   }
 
   @Override
   public void reduce(ShuffleKey key, Iterable<byte[]> values, Context<K3, V3> context) {
-    receiver.group(key, values.iterator());
+    try {
+      receiver.group(key, values.iterator());
+    } catch (RuntimeException e) {
+      throw Site.blame(site, e);
+    }
   }
 
   @Override
@@ -53,8 +60,13 @@ final class StageReducer<K3, V3> implements Reducer<ShuffleKey, byte[], K3, V3>,
     if (flow == null) {
       return;
     }
-    receiver.finish();
+    try {
+      receiver.finish();
+    } catch (RuntimeException e) {
+      throw Site.blame(site, e);
+    }
     long rows = flow.finish();
+    task.finish();
     context.count(StageJob.ROWS_OUT, rows);
     if (!writesResult) {
       task.context().emit(Optional.empty(), ByteBuffer.allocate(Long.BYTES).putLong(rows).array());

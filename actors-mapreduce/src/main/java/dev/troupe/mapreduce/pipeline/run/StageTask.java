@@ -22,12 +22,27 @@ import java.util.function.Consumer;
  * A map or reduce task, as the operators see it.
  *
  * @param scratch null in a map task
+ * @param lists null unless the run is on lists
  */
-record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsValue)
+record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsValue, ListRun lists)
     implements Task {
 
   StageTask(Context<Object, Object> context, Path scratch) {
-    this(context, scratch, StageClasses.writesRowAsValue(context.parameters()));
+    this(
+        context,
+        scratch,
+        StageClasses.writesRowAsValue(context.parameters()),
+        ListRun.of(context.parameters()));
+    if (lists != null) {
+      lists.begin();
+    }
+  }
+
+  /** Comes after the task's last row. */
+  void finish() {
+    if (lists != null) {
+      lists.commit();
+    }
   }
 
   /** Reads the task's stage. Each task gets functions of its own, as they may hold state. */
@@ -49,6 +64,9 @@ record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsVal
   @Override
   public void write(Object row) {
     context.emit(rowIsValue ? Nothing.NOTHING : row, rowIsValue ? row : Nothing.NOTHING);
+    if (lists != null) {
+      lists.written(row);
+    }
   }
 
   @Override

@@ -54,6 +54,11 @@ record MethodReference(
     }
   }
 
+  Target target() {
+    return new Target(
+        owner.getName().replace('.', '/'), method.name, method.type.toMethodDescriptorString());
+  }
+
   static Class<?> load(String internalName, ClassLoader loader) throws ClassNotFoundException {
     return Class.forName(internalName.replace('/', '.'), false, loader);
   }

@@ -13,6 +13,8 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,13 +142,23 @@ public record RowType(Class<?> raw, List<RowType> arguments) implements Serializ
     return hasPart(part -> part == List.class || Map.class.isAssignableFrom(part));
   }
 
-  /** Whether two values are {@code equals} exactly if their bytes as keys are. */
+  /** Whether a value can change after it was made. */
+  public boolean isMutable() {
+    return hasCollections() || hasPart(part -> part == byte[].class);
+  }
+
+  /** Whether a value can hold a point in time. */
+  public boolean hasTimes() {
+    return hasPart(part -> part == Instant.class || part == LocalDateTime.class);
+  }
+
+  /** Whether two values are {@code equals} exactly if their bytes as keys are, and stay so. */
   public boolean equalsLikeBytes() {
     return !rounds()
+        && !isMutable()
         && !hasPart(
             part ->
                 part == BigDecimal.class
-                    || part == byte[].class
                     || part == Object.class
                     || (part.isRecord() && hasOwnEquals(part)));
   }

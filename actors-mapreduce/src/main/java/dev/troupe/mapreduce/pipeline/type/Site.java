@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.pipeline.type;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import java.io.Serializable;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -10,6 +11,38 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record Site(String file, int line) implements Serializable {
   private static final String OURS = "dev.troupe.mapreduce.pipeline.";
+
+  /** Goes with an exception as a suppressed one, so that its type stays the user's own. */
+  private static final class Blame extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    private final Site site;
+
+    Blame(Site site) {
+      super("the pipeline's step at " + site, null, false, false);
+      this.site = site;
+    }
+  }
+
+  /**
+   * Notes on a failure the step that it has come from, as a stack trace has no line for a method
+   * reference or a shuffle. The innermost step counts.
+   *
+   * @param site null if it is not known
+   */
+  public static RuntimeException blame(Site site, RuntimeException thrown) {
+    if (site != null && blamedFor(thrown).isEmpty()) {
+      thrown.addSuppressed(new Blame(site));
+    }
+    return thrown;
+  }
+
+  /** The step that {@link #blame} has noted. */
+  public static Optional<Site> blamedFor(Throwable thrown) {
+    return Stream.of(thrown.getSuppressed())
+        .filter(Blame.class::isInstance)
+        .map(blame -> ((Blame) blame).site)
+        .findFirst();
+  }
 
   /** The line that has called the pipeline's API. */
   public static Site ofCaller() {

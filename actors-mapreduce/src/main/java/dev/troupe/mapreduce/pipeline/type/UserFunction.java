@@ -3,14 +3,13 @@ package dev.troupe.mapreduce.pipeline.type;
 import dev.troupe.mapreduce.task.type.TypeArguments;
 import java.io.IOException;
 import java.io.NotSerializableException;
-import java.io.ObjectOutputStream;
-import java.io.OutputStream;
 import java.io.Serializable;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.annotation.InternalApi;
@@ -23,6 +22,11 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record UserFunction(Object code, RowType result, String component, Site site)
     implements Serializable {
+
+  /** For a value that cannot be serialized. */
+  public static final String ADVICE =
+      "copy the plain values that you need into local variables, or make its class Serializable."
+          + " Only a constant, which no parameter changes, may be a static final field";
 
   /** Looks the function over; throws the user's mistake if it cannot be sent to tasks. */
   public static UserFunction of(Object code) {
@@ -99,18 +103,23 @@ public record UserFunction(Object code, RowType result, String component, Site s
   }
 
   private static void checkSerializable(Object code, Site site) {
-    try (ObjectOutputStream out = new ObjectOutputStream(OutputStream.nullOutputStream())) {
-      out.writeObject(code);
+    try {
+      FunctionStream.check(code);
     } catch (NotSerializableException e) {
       throw site.mistake(
-          ("the function uses an object of %s, which cannot be serialized for the tasks; make that"
-                  + " Serializable, make the field or method that you use static, or copy the"
-                  + " plain values into local variables")
-              .formatted(e.getMessage()),
+          "the function uses an object of %s, which cannot be serialized for the tasks; %s"
+              .formatted(e.getMessage(), ADVICE),
           e);
     } catch (IOException e) {
       throw site.mistake("the function cannot be serialized for the tasks: " + e, e);
     }
+  }
+
+  /** The method that it calls, unless it is an object of a class of its own. */
+  public Optional<Target> target() {
+    return code instanceof MethodReference reference
+        ? Optional.of(reference.target())
+        : Optional.ofNullable(lambdaOf(code)).map(Target::of);
   }
 
   /** The code, in the interface that the API has taken it as. */

@@ -15,6 +15,9 @@ public final class InputWarnings {
   static final String DOUBTFUL_HEADERS = "files whose first row may be no header";
   static final String REPEATED_HEADERS = "rows that repeat the header";
 
+  /** Begins a counter of a pipeline's summary, whose name goes on with a whole warning. */
+  public static final String OF_PIPELINE = "warning: ";
+
   private static final String BINARY = "binary file read as text: ";
 
   /** A counter's name is short. */
@@ -83,6 +86,9 @@ public final class InputWarnings {
           "rows that repeat the header were read as data; -D csv.header=true ends this warning");
     }
     counters.keySet().forEach(name -> ColumnWarning.text(name).ifPresent(warnings::add));
+    counters.keySet().stream()
+        .filter(name -> name.startsWith(OF_PIPELINE))
+        .forEach(name -> warnings.add(name.substring(OF_PIPELINE.length())));
     return warnings;
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.output;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
@@ -13,6 +14,7 @@ import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.OutputColumns;
 import dev.troupe.mapreduce.task.table.OutputFolderColumns;
+import dev.troupe.mapreduce.task.table.ParquetValues;
 import dev.troupe.mapreduce.task.table.RowWriter;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.FilterOutputStream;
@@ -31,6 +33,7 @@ public final class TableWriter implements PairWriter<Object, Object> {
   private final JobSpec job;
   private final OutputColumns columns;
   private final RowWriter rows;
+  private final boolean truncates;
   private long length;
   private boolean failed;
 
@@ -45,6 +48,7 @@ public final class TableWriter implements PairWriter<Object, Object> {
       JobSpec job, OutputColumns columns, Target file, Path folder, SortSettings sorting) {
     this.job = job;
     this.columns = columns;
+    truncates = ParquetValues.truncates(new Parameters(job.parameters()));
     try {
       rows =
           TableParameters.folders(job).isEmpty()
@@ -75,7 +79,7 @@ public final class TableWriter implements PairWriter<Object, Object> {
   public void write(Object key, Object value) {
     Object[] row = columns.row(key, value);
     try {
-      rows.write(row);
+      rows.write(truncates ? (Object[]) ParquetValues.truncated(row) : row);
     } catch (IOException | BadValue e) {
       throw fault(e);
     }

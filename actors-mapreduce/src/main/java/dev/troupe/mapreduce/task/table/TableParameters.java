@@ -37,7 +37,9 @@ public final class TableParameters {
 
   /** Whether Parquet gets times in nanoseconds, which Spark does not read, or in microseconds. */
   public static boolean writesNanos(Parameters parameters) {
-    return parameters.choice("output.timestamps", "micros", "nanos").equals("nanos");
+    return parameters
+        .choice(ParquetValues.TIMESTAMPS, "micros", "truncated", "nanos")
+        .equals("nanos");
   }
 
   /** Whether Parquet gets times of day as strings, or in its own type, which Spark refuses. */

@@ -131,6 +131,12 @@ public final class Codecs {
     return new RecordCodec(type, codecs);
   }
 
+  private static boolean isComparable(Type type, Map<TypeVariable<?>, Type> variables) {
+    Type known = type instanceof TypeVariable<?> variable ? variables.get(variable) : type;
+    Type raw = known instanceof ParameterizedType generic ? generic.getRawType() : known;
+    return raw instanceof Class<?> plain && Comparable.class.isAssignableFrom(plain);
+  }
+
   private Codec<?> ofGeneric(ParameterizedType type, Map<TypeVariable<?>, Type> variables) {
     Class<?> raw = (Class<?>) type.getRawType();
     Type[] arguments = type.getActualTypeArguments();
@@ -139,7 +145,10 @@ public final class Codecs {
     } else if (raw == Optional.class) {
       return new PartsCodecs.OfOptional(find(arguments[0], variables));
     } else if (raw == Map.class || raw == SortedMap.class) {
-      return new PartsCodecs.OfMap(find(arguments[0], variables), find(arguments[1], variables));
+      return new PartsCodecs.OfMap(
+          find(arguments[0], variables),
+          find(arguments[1], variables),
+          isComparable(arguments[0], variables));
     } else if (raw.isRecord()) {
       Map<TypeVariable<?>, Type> own = new HashMap<>(variables);
       for (int i = 0; i < arguments.length; i++) {

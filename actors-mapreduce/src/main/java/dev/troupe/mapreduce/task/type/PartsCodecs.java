@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,14 +100,18 @@ final class PartsCodecs {
     private final Codec<Object> key;
     private final Codec<Object> value;
 
-    OfMap(Codec<Object> key, Codec<Object> value) {
+    /** Null for keys with an order of their own: such a map may go into a message. */
+    private final Comparator<Object> order;
+
+    OfMap(Codec<Object> key, Codec<Object> value, boolean comparable) {
+      order = comparable ? null : MapKeyOrder.INSTANCE;
       this.key = key;
       this.value = value;
     }
 
     @Override
     public void write(Map<Object, Object> map, ByteSink out) {
-      new TreeMap<>(map)
+      MapKeyOrder.sorted(map)
           .forEach(
               (k, v) -> {
                 out.put(MORE);
@@ -118,7 +123,7 @@ final class PartsCodecs {
 
     @Override
     public Map<Object, Object> read(ByteSource in) {
-      SortedMap<Object, Object> map = new TreeMap<>();
+      SortedMap<Object, Object> map = new TreeMap<>(order);
       while (in.next() == MORE) {
         Object k = key.readPart(in);
         map.put(k, value.readPart(in));

@@ -25,6 +25,9 @@ import dev.troupe.mapreduce.jobs.PageRank;
 import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.jobs.UrlCount;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.pipeline.Inputs;
+import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.files.InputNotes;
@@ -182,9 +185,26 @@ final class MrJobCommands {
         }
         boolean drivesChain =
             chain.isPresent() && !background && !parameters.containsKey(JobKey.NAME);
+        if (!drivesChain && !json && chain.orElse(null) instanceof Pipeline pipeline) {
+          warnOf(pipeline, request, loader);
+        }
         return drivesChain
             ? run(client, chain.get(), request, loader)
             : run(client, request, loader);
+      }
+    }
+
+    /** Nobody sees what the pipeline's driver prints before its first task. */
+    private void warnOf(Pipeline pipeline, JobRequest request, JobLoader loader) {
+      var given = new dev.troupe.mapreduce.api.Parameters(parameters);
+      try {
+        loader
+            .<ReviewedPlan, RuntimeException, RuntimeException>call(
+                request.job(), () -> Inputs.plan(pipeline, request.inputs().size(), given))
+            .warnings()
+            .forEach(loader::warnOnce);
+      } catch (InvalidJobException e) {
+        // The driver decides, since define may need something that only its node has.
       }
     }
 

@@ -8,6 +8,7 @@ import dev.troupe.app.mapreduce.JobSource;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.pipeline.Inputs;
 import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.TemporaryFolder;
 import java.io.IOException;
@@ -89,11 +90,12 @@ final class MrRunCommand extends MrJobCommands.Start {
         throw new InvalidJobException("--explain needs a Pipeline, and " + name + " is none");
       }
       var given = new dev.troupe.mapreduce.api.Parameters(parameters);
-      List<String> lines =
-          loader.<List<String>, RuntimeException, RuntimeException>call(
-              name,
-              () ->
-                  Inputs.plan(pipeline, request.inputs().size(), given).explain(request.inputs()));
+      ReviewedPlan reviewed =
+          loader.<ReviewedPlan, RuntimeException, RuntimeException>call(
+              name, () -> Inputs.plan(pipeline, request.inputs().size(), given));
+      reviewed.warnings().forEach(text -> err().println("warning: " + text));
+      err().flush();
+      List<String> lines = reviewed.plan().explain(request.inputs());
       if (json) {
         ObjectNode plan = JsonNodeFactory.instance.objectNode();
         lines.forEach(plan.putArray("plan")::add);

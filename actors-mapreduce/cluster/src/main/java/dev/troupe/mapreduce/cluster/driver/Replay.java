@@ -166,10 +166,14 @@ final class Replay implements ChainRun.Backend {
   }
 
   @Override
-  public void checkInput(String input, Optional<Class<?>> row, Map<String, String> given) {
-    if (step >= order.steps()) { // else an earlier driver has passed this check
-      cluster.checkInput(input, row, given);
-    }
+  public List<String> checkInput(String input, Optional<Class<?>> row, Map<String, String> given) {
+    // Once a step has begun, an earlier driver has passed this check.
+    return step >= order.steps() ? cluster.checkInput(input, row, given) : List.of();
+  }
+
+  @Override
+  public JobLoader loader() {
+    return loader;
   }
 
   private List<String> listed(Supplier<List<String>> listing) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.mapreduce.formats.StoredType;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ParquetValues;
 import dev.troupe.mapreduce.task.table.PlainText;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -126,9 +127,7 @@ final class Shredder {
     long perSecond = nanos ? StoredType.NANOS : StoredType.MICROS;
     long tick = StoredType.NANOS / perSecond;
     if (time.getNano() % tick != 0) {
-      throw BadValue.of(
-          value,
-          "has nanoseconds; -D output.timestamps=nanos keeps them, but Spark does not read that");
+      throw BadValue.of(value, ParquetValues.NANOSECONDS);
     }
     return Math.addExact(
         Math.multiplyExact(time.getEpochSecond(), perSecond), time.getNano() / tick);
