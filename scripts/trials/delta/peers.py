@@ -1,6 +1,7 @@
 """The node, and the other programs that read and write its tables."""
-import datetime, decimal, glob, itertools, os, subprocess
+import datetime, decimal, glob, itertools, json, os, signal, subprocess, time, urllib.request
 import pyarrow.parquet as pq
+from deltalake import DeltaTable, write_deltalake
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 numbers = itertools.count()
@@ -27,7 +28,45 @@ def refused(cause, *words):
 
 def start():
     troupe('up', '--detach', '--nodes', '1', '--with', 's3', '--data', 'data', '--base-port', str(BASE_PORT))
-    troupe('gfs', 'mkdir', '/lake')
+    attempt('gfs', 'mkdir', '/lake')
+
+
+def kill_and_start():
+    os.kill(json.loads(troupe('status', '--json'))['nodes'][0]['pid'], signal.SIGKILL)
+    attempt('down', '--data', 'data')
+    start()
+
+
+def await_jobs():
+    deadline = time.monotonic() + 120
+    while any(job['phase'] not in ('done', 'failed') for job in json.loads(troupe('mr', 'list', '--json'))['jobs']):
+        assert time.monotonic() < deadline, 'a job does not end'
+        time.sleep(0.5)
+
+
+def opened(name, version=None):
+    return DeltaTable('s3://lake/' + name, version=version, storage_options=storage)
+
+
+def write(name, table, **options):
+    write_deltalake('s3://lake/' + name, table, storage_options=storage, **options)
+
+
+def put(table):
+    """Uploads the rows as a file of Parquet."""
+    name = 'in-%d.parquet' % next(numbers)
+    pq.write_table(table, name)
+    troupe('gfs', 'put', name, '/' + name)
+    return '/' + name
+
+
+def convert(source, name, *options):
+    troupe('mr', 'convert', '--to', 'delta', *options, source, '/lake/' + name)
+
+
+def upload(path, text):
+    request = urllib.request.Request(storage['AWS_ENDPOINT_URL'] + path, text.encode(), method='PUT')
+    urllib.request.urlopen(request).close()
 
 
 def plain(value):

@@ -1,10 +1,10 @@
 """The parts that `run` describes."""
 import datetime as dt, decimal, glob, json, os, sys, tempfile, threading, time
 from concurrent.futures import ThreadPoolExecutor
-import polars, pyarrow as pa, pyarrow.parquet as pq
+import polars, pyarrow as pa
 from deltalake import DeltaTable, write_deltalake
-import peers
-from peers import Spark, refused, rows, rows_of_job, same, storage, troupe
+import filters, month, peers
+from peers import Spark, convert, opened, put, refused, rows, rows_of_job, same, storage, troupe, write
 
 TOWNS = ['Köln', 'a b+c', '50%/x=y:z', None]
 
@@ -21,14 +21,6 @@ def sales(ids, **more):
         'tags': [['a', str(i)] for i in ids],
         'address': [{'zip': i, 'street': 'High' if i % 3 else ''} for i in ids],
         **{name: [value] * len(ids) for name, value in more.items()}})
-
-
-def opened(name, version=None):
-    return DeltaTable('s3://lake/' + name, version=version, storage_options=storage)
-
-
-def write(name, table, **options):
-    write_deltalake('s3://lake/' + name, table, storage_options=storage, **options)
 
 
 def rows_of_deltalake(name, version=None):
@@ -96,18 +88,6 @@ def spark():
     for name, feature in ('vectors', 'deletionVectors'), ('mapped', 'columnMapping'):
         troupe('gfs', 'put', '-r', name, '/lake/' + name)
         refused(feature, 'mr', 'convert', '/lake/' + name, '/nothing')
-
-
-def put(table):
-    """Uploads the rows as a file of Parquet."""
-    name = 'in-%d.parquet' % next(peers.numbers)
-    pq.write_table(table, name)
-    troupe('gfs', 'put', name, '/' + name)
-    return '/' + name
-
-
-def convert(source, name, *options):
-    troupe('mr', 'convert', '--to', 'delta', *options, source, '/lake/' + name)
 
 
 def ours():
@@ -211,7 +191,8 @@ def seconds(work):
     return '%.2f s' % sorted(times)[1]
 
 
-PARTS = {'deltalake': deltalake, 'spark': spark, 'ours': ours, 'race': race, 'open': open_}
+PARTS = {'deltalake': deltalake, 'spark': spark, 'ours': ours, 'race': race, 'open': open_,
+         'filters': filters.run, 'month': month.run}
 chosen = sys.argv[1:] or list(PARTS)
 if set(chosen) - set(PARTS):
     sys.exit('the parts are ' + ', '.join(PARTS))

@@ -164,7 +164,12 @@ public final class GfsJobFiles implements JobFiles {
         .thenApply(
             length ->
                 new FileTree.Entry(
-                    file.path(), file.kind(), length, file.chunkBytes(), file.fileId()));
+                    file.path(),
+                    file.kind(),
+                    length,
+                    file.chunkBytes(),
+                    file.fileId(),
+                    file.modifiedMillis()));
   }
 
   @Override

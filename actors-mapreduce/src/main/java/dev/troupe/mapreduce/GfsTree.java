@@ -74,6 +74,7 @@ public final class GfsTree implements FileTree {
           case PLAIN -> Kind.PLAIN;
           case RECORDS -> Kind.RECORDS;
         };
-    return new Entry(file.path(), kind, file.length(), file.chunkSize(), file.fileId());
+    return new Entry(
+        file.path(), kind, file.length(), file.chunkSize(), file.fileId(), file.modifiedMillis());
   }
 }

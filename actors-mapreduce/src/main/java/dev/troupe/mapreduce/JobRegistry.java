@@ -19,6 +19,7 @@ import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.coordinator.Coordinator;
+import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.leftover.Cleaner;
 import dev.troupe.mapreduce.registry.Admission;
 import dev.troupe.mapreduce.registry.Admission.Accept;
@@ -72,7 +73,8 @@ public final class JobRegistry
     }
   }
 
-  private record Planned(Submit submit, JobPlan plan, Throwable failure) implements Command {}
+  private record Planned(Submit submit, Optional<DoneJob> done, JobPlan plan, Throwable failure)
+      implements Command {}
 
   private record Standing(JobStatus status) implements Command, StashGuard.Droppable {}
 
@@ -270,13 +272,15 @@ public final class JobRegistry
     }
     Optional<Decision> keyed = Admission.byKey(state, submit);
     Optional<String> later = admission.postpone(state, submit.job());
-    if (keyed.isPresent()) {
+    Optional<DoneJob> done = Admission.done(state, keyed);
+    if (keyed.isPresent() && done.isEmpty()) {
       turnAway(state, submit, keyed.get());
     } else if (later.isPresent()) {
       answers.refuse(submit, true, later.get());
     } else {
       context.pipeToSelf(
-          admission.plan(submit), (plan, failure) -> new Planned(submit, plan, failure));
+          admission.plan(submit, done),
+          (plan, failure) -> new Planned(submit, done, plan, failure));
     }
   }
 
@@ -287,7 +291,8 @@ public final class JobRegistry
       answers.toKnown(state, submit); // planned twice, before and after a restart
       return Effect().none();
     }
-    Decision decision = admission.decide(state, submit, planned.plan(), planned.failure());
+    Decision decision =
+        admission.decide(state, submit, planned.done(), planned.plan(), planned.failure());
     if (!(decision instanceof Accept accept)) {
       turnAway(state, submit, decision);
       return Effect().none();

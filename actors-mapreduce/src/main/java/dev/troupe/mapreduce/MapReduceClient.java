@@ -44,8 +44,8 @@ public final class MapReduceClient {
    *
    * @param job its id: 1 to 80 letters, digits, '-', '_' and '.', as no other job ever has it. The
    *     same job again under its id is not run twice, and a different one is refused
-   * @return the status of an earlier job instead, if that has the same {@code job.key} and has not
-   *     failed
+   * @return the status of an earlier job instead, if that has the same {@code job.key} and runs, or
+   *     is done and its result is still there
    */
   public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
     JobSpec sent = VersionMark.addIfNeeded(job, spec);

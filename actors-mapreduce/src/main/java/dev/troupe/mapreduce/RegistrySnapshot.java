@@ -13,6 +13,7 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param fingerprints of the ended jobs, by id, as far as they are known
  * @param keys of the jobs that are done, by id
+ * @param inputs the digests of those jobs' inputs, as far as they are known
  */
 @Growing
 public record RegistrySnapshot(
@@ -20,8 +21,18 @@ public record RegistrySnapshot(
     List<JobStatus> ended,
     Map<String, Long> fingerprints,
     @InternalApi List<RegisteredChain> chains,
-    @InternalApi Map<String, JobKey> keys)
+    @InternalApi Map<String, JobKey> keys,
+    @InternalApi Map<String, Long> inputs)
     implements KryoMessage {
+  /** Without the digests of inputs. */
+  public RegistrySnapshot(
+      List<RegisteredJob> jobs,
+      List<JobStatus> ended,
+      Map<String, Long> fingerprints,
+      List<RegisteredChain> chains,
+      Map<String, JobKey> keys) {
+    this(jobs, ended, fingerprints, chains, keys, Map.of());
+  }
 
   /** Without chains and keys. */
   public RegistrySnapshot(

@@ -10,6 +10,9 @@ import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.chain.RegisteredChain.Step;
+import dev.troupe.mapreduce.key.DoneJob;
+import dev.troupe.mapreduce.key.InputDigest;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.registry.AcceptedJobs;
 import dev.troupe.mapreduce.registry.JobStatuses;
 import java.util.ArrayDeque;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +38,7 @@ public final class RegistryState {
   private final Map<String, RegisteredJob> jobs = new LinkedHashMap<>();
   private final Map<String, RegisteredChain> chains = new LinkedHashMap<>();
   private final Map<String, JobKey> doneKeys = new TreeMap<>();
+  private final Map<String, Long> doneInputs = new TreeMap<>();
   private final ArrayDeque<JobStatus> ended = new ArrayDeque<>();
   private final Map<String, Long> endedFingerprints = new TreeMap<>();
 
@@ -49,6 +54,7 @@ public final class RegistryState {
     snapshot.jobs().forEach(job -> state.jobs.put(job.accepted().job(), job));
     snapshot.chains().forEach(chain -> state.chains.put(chain.id(), chain));
     state.doneKeys.putAll(snapshot.keys());
+    state.doneInputs.putAll(snapshot.inputs());
     state.endedFingerprints.putAll(snapshot.fingerprints());
     snapshot.ended().forEach(state::remember);
     return state;
@@ -60,7 +66,8 @@ public final class RegistryState {
         List.copyOf(ended),
         new TreeMap<>(endedFingerprints),
         List.copyOf(chains.values()),
-        new TreeMap<>(doneKeys));
+        new TreeMap<>(doneKeys),
+        new TreeMap<>(doneInputs));
   }
 
   /**
@@ -92,14 +99,25 @@ public final class RegistryState {
       endedFingerprints.put(over.job(), fingerprint(over.job()));
       if (over.status().phase() == JobPhase.DONE) {
         accepted(over.job())
-            .flatMap(job -> JobKey.of(job.spec()))
-            .ifPresent(key -> doneKeys.put(over.job(), key));
+            .ifPresent(job -> JobKey.of(job.spec()).ifPresent(key -> keep(job, key)));
       }
       chains.remove(over.job());
       jobs.remove(over.job());
       remember(over.status());
     }
     return this;
+  }
+
+  /** Work that has run anew takes its key from the earlier job. */
+  private void keep(JobAccepted job, JobKey key) {
+    doneKeys
+        .entrySet()
+        .removeIf(
+            done ->
+                done.getValue().name().equals(key.name())
+                    && JobOwner.of(done.getKey()).equals(JobOwner.of(job.job())));
+    doneKeys.put(job.job(), key);
+    InputDigest.in(job.spec().parameters()).ifPresent(digest -> doneInputs.put(job.job(), digest));
   }
 
   private void recordStep(RegisteredChain chain, OfRegistry event) {
@@ -118,6 +136,7 @@ public final class RegistryState {
     ended.add(status);
     while (ended.size() > history) {
       doneKeys.remove(ended.element().job());
+      doneInputs.remove(ended.element().job());
       endedFingerprints.remove(ended.remove().job());
     }
   }
@@ -154,6 +173,15 @@ public final class RegistryState {
             .flatMap(job -> JobKey.of(job.spec()).map(its -> Map.entry(job.job(), its)).stream());
     return Stream.concat(running, doneKeys.entrySet().stream())
         .filter(one -> one.getValue().name().equals(key));
+  }
+
+  /** Empty unless the job is done, and has a key. */
+  public Optional<DoneJob> done(String job) {
+    OptionalLong input =
+        doneInputs.containsKey(job) ? OptionalLong.of(doneInputs.get(job)) : OptionalLong.empty();
+    return ended(job)
+        .filter(status -> doneKeys.containsKey(job))
+        .map(status -> new DoneJob(status, input));
   }
 
   /** Those that have ended, the last one last. */

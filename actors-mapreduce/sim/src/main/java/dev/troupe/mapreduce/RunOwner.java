@@ -25,6 +25,7 @@ final class RunOwner {
   /** Another's job, if this run has joined it by its key; null until the registry has answered. */
   private String job;
 
+  private Predicate<String> mayBeRefused = why -> false;
   private Duration asked;
   private boolean done;
 
@@ -41,6 +42,11 @@ final class RunOwner {
     this.spec = spec;
     this.killsNow = killsNow;
     this.ended = ended;
+  }
+
+  RunOwner refusableBy(Predicate<String> reasons) {
+    mayBeRefused = reasons;
+    return this;
   }
 
   boolean isDone() {
@@ -69,7 +75,10 @@ final class RunOwner {
     if (failure != null) {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
       if (!(cause instanceof JobRefusedException refused) || !refused.mayAskAgain()) {
-        sim.found(Rule.ACCEPTED, id + ": " + cause);
+        done = true;
+        if (!mayBeRefused.test(String.valueOf(cause.getMessage()))) {
+          sim.found(Rule.ACCEPTED, id + ": " + cause);
+        }
       }
       return;
     }

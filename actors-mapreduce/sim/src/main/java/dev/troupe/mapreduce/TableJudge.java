@@ -24,10 +24,10 @@ final class TableJudge {
   private final List<List<String>> versions = new ArrayList<>();
   private final Set<String> committed = new HashSet<>();
   private final Set<String> ended = new HashSet<>();
-  private final Set<String> everUsedKeys = new HashSet<>();
-
-  /** Those that the table must know. A run that replaces all rows takes the others with it. */
   private final Set<String> keys = new HashSet<>();
+
+  /** Those whose rows a later run may have replaced. */
+  private final Set<String> outdatedKeys = new HashSet<>();
 
   /** Makes the table. */
   TableJudge(FileStore store, Sim sim) {
@@ -64,9 +64,8 @@ final class TableJudge {
     } else if (ended.contains(run.id())) {
       sim.found(Rule.TRUE_STATUS, run.id() + " has committed after its end");
     }
-    everUsedKeys.add(run.key());
-    if (run.kind() == TableRun.Kind.REPLACE_ALL) {
-      keys.clear();
+    if (run.kind() != TableRun.Kind.APPEND) {
+      outdatedKeys.addAll(keys);
     }
     List<String> expected = run.after(versions.get(version()));
     List<String> there = rowsIn(TableRun.TABLE);
@@ -97,6 +96,11 @@ final class TableJudge {
         : run.kind() != TableRun.Kind.COPY && why.contains("has changed since this run began");
   }
 
+  /** Whether a repeat may be refused so. */
+  boolean isOutdated(TableRun run, String why) {
+    return outdatedKeys.contains(run.key()) && why.contains("may since have been replaced");
+  }
+
   /**
    * An owner has heard of a run's end.
    *
@@ -106,7 +110,10 @@ final class TableJudge {
     TableRun run = runs.get(status.job());
     ended.add(run.id());
     if (status.phase() == JobPhase.FAILED) {
-      boolean good = status.error().equals(JobRegistry.KILLED) || isConflict(run, status.error());
+      boolean good =
+          status.error().equals(JobRegistry.KILLED)
+              || isConflict(run, status.error())
+              || isOutdated(run, status.error());
       if (!good || committed.contains(run.id())) {
         sim.found(Rule.TRUE_STATUS, "committed: " + committed.contains(run.id()) + ", " + status);
       }
@@ -114,8 +121,9 @@ final class TableJudge {
       read(since, rowsIn(run.spec().outputFolder()));
     } else if (run.key().isEmpty()
         ? !committed.contains(run.id())
-        : !everUsedKeys.contains(run.key())) {
-      sim.found(Rule.TRUE_STATUS, "there was no commit, but " + status);
+        : versions.subList(since, versions.size()).stream()
+            .noneMatch(rows -> rows.containsAll(run.rows()))) {
+      sim.found(Rule.TRUE_STATUS, "the table has not had its rows, but " + status);
     }
   }
 

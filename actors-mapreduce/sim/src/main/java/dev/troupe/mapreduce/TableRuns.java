@@ -35,6 +35,7 @@ final class TableRuns {
   private final WorkerDamage damage;
   private final TableJudge judge;
   private final List<RunOwner> owners = new ArrayList<>();
+  private final List<TableRun> keyed = new ArrayList<>();
   private boolean reads;
   private long listings;
   private long conflicts;
@@ -87,6 +88,9 @@ final class TableRuns {
     want(run, random.nextInt(8) == 0);
     if (!run.key().isEmpty()) {
       want(run.again("run" + owners.size()), false);
+      keyed.add(run);
+    } else if (!keyed.isEmpty() && random.nextBoolean()) {
+      want(keyed.get(random.nextInt(keyed.size())).again("run" + owners.size()), false);
     }
   }
 
@@ -96,15 +100,16 @@ final class TableRuns {
     int since = judge.version();
     owners.add(
         new RunOwner(
-            sim,
-            node,
-            run.id(),
-            run.spec(),
-            job -> kills && sim.random().nextInt(4) == 0,
-            status -> {
-              conflicts += TableJudge.isConflict(run, status.error()) ? 1 : 0;
-              judge.ended(status, since);
-            }));
+                sim,
+                node,
+                run.id(),
+                run.spec(),
+                job -> kills && sim.random().nextInt(4) == 0,
+                status -> {
+                  conflicts += TableJudge.isConflict(run, status.error()) ? 1 : 0;
+                  judge.ended(status, since);
+                })
+            .refusableBy(why -> judge.isOutdated(run, why)));
   }
 
   private void read() {

@@ -5,7 +5,6 @@ import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.task.files.FileTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +18,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class ChainOutput {
   private final JobFiles files;
   private TableWrite write;
+  private Map<String, Long> notes = Map.of();
 
   /**
    * For one run of the chain.
@@ -54,14 +54,30 @@ public final class ChainOutput {
 
   /** The file that stands for the columns of the table, if that has one. */
   public Optional<String> newestFile() {
-    return await(files.exists(write.table()))
-        ? new TableFiles(
-                write.table(),
-                FolderVersion.ABSENT,
-                await(files.listing(List.of(write.table()))).files())
-            .newest()
-            .map(FileTree.Entry::path)
-        : Optional.empty();
+    if (!await(files.exists(write.table()))) {
+      return Optional.empty();
+    }
+    TableFiles table =
+        new TableFiles(
+            write.table(),
+            FolderVersion.ABSENT,
+            await(files.listing(List.of(write.table()))).files());
+    return await(
+            write.mode().keepsRows()
+                ? TableModel.of(files, table)
+                : TableModel.ifReadable(files, table))
+        .map(model -> model.file().path());
+  }
+
+  /** See {@link TableCommitter#kept}. */
+  public Map<String, String> kept(Optional<JobSpec> writer) {
+    return await(new TableCommit(files, writtenBy(writer)).kept());
+  }
+
+  private TableWrite writtenBy(Optional<JobSpec> writer) {
+    Map<String, String> all = new TreeMap<>(write.parameters());
+    writer.ifPresent(job -> all.putAll(job.parameters()));
+    return new TableWrite(write.table(), write.folder(), write.inputs(), all, writer);
   }
 
   /**
@@ -72,11 +88,7 @@ public final class ChainOutput {
    * @return false if the chain has taken effect before
    */
   public boolean begin(Optional<JobSpec> writer) {
-    if (writer.isPresent()) {
-      Map<String, String> all = new TreeMap<>(write.parameters());
-      all.putAll(writer.get().parameters());
-      write = new TableWrite(write.table(), write.folder(), write.inputs(), all, writer);
-    }
+    write = writtenBy(writer);
     if (write.isNewFolder()) {
       return true;
     }
@@ -107,10 +119,16 @@ public final class ChainOutput {
 
   /** Makes a step's folder the output, or a part of it. */
   public void commit(String step) {
-    await(
-        write.isNewFolder()
-            ? files.move(step, write.table(), false)
-            : commit().commit(begunPath(), step));
+    if (write.isNewFolder()) {
+      await(files.move(step, write.table(), false));
+    } else {
+      notes = await(commit().commit(begunPath(), step));
+    }
+  }
+
+  /** The {@link CommitNotes}, once it has committed. */
+  public Map<String, Long> notes() {
+    return notes;
   }
 
   private static <T> T await(CompletionStage<T> stage) {

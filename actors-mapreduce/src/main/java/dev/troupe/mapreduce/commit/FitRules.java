@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,9 @@ public final class FitRules {
 
   /** Lets a run bring columns that the table lacks. */
   public static final String ADD_COLUMNS = "output.add-columns";
+
+  private static final Set<Column.Kind> FRACTIONS =
+      EnumSet.range(Column.Kind.DECIMAL, Column.Kind.DOUBLE);
 
   private FitRules() {}
 
@@ -33,6 +37,14 @@ public final class FitRules {
     } else if (table.columns().isEmpty() || run.columns().isEmpty()) {
       return Optional.empty();
     }
+    for (String folder : table.folders()) {
+      if (table.kindOfFolder(folder).equals(Optional.of(Column.Kind.STRING))
+          && run.kindOfFolder(folder).filter(FRACTIONS::contains).isPresent()) {
+        return Optional.of(
+            "its column %s is String, and the run's fractions would make 1.10 and 1.1 one folder"
+                .formatted(folder));
+      }
+    }
     List<Column> theirs = inFiles(table, outer);
     List<Column> ours = inFiles(run, outer);
     Optional<String> misfit = misfit(theirs, ours, mayAdd);
@@ -48,9 +60,11 @@ public final class FitRules {
   }
 
   private static String folders(Layout layout) {
-    return layout.folders().isEmpty()
-        ? "no folders by a column"
-        : "folders by " + String.join(",", layout.folders());
+    return folders(layout.folders());
+  }
+
+  static String folders(List<String> by) {
+    return by.isEmpty() ? "no folders by a column" : "folders by " + String.join(",", by);
   }
 
   private static List<Column> inFiles(Layout layout, Set<String> outer) {
@@ -103,7 +117,7 @@ public final class FitRules {
     }
   }
 
-  private static String type(Column column) {
+  static String type(Column column) {
     return switch (column.kind()) {
       case DECIMAL -> "decimal(" + column.precision() + "," + column.scale() + ")";
       case RECORD -> "a record";

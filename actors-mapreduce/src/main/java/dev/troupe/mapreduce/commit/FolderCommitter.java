@@ -5,29 +5,48 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
-import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.key.EarlierRun;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
 
 /** Commits to a table that is nothing but the files in a folder. */
 final class FolderCommitter implements TableCommitter {
-
-  /** Has an empty folder for each key. Shells and other readers pass over its name. */
-  private static final String KEYS = ".troupe-keys";
-
   @Override
   public String kind() {
     return "";
   }
 
   @Override
+  public CompletionStage<Map<String, String>> kept(JobFiles files, TableWrite write) {
+    if (write.mode() != WriteMode.REPLACE_ALL || write.columns().isEmpty()) {
+      return completedStage(Map.of());
+    }
+    ReplaceRules.checkPossible(write);
+    return TableFiles.of(files, write.table())
+        .thenCompose(table -> TableModel.ifReadable(files, table))
+        .thenApply(
+            model -> model.map(it -> write.keptFolders(it.layout().folders())).orElse(Map.of()));
+  }
+
+  @Override
+  public CompletionStage<EarlierRun> earlier(JobFiles files, TableWrite write) {
+    return new KeyFolders(files, write).earlier();
+  }
+
+  private CompletionStage<Boolean> isRepeat(JobFiles files, TableWrite write) {
+    return write.key().isEmpty()
+        ? completedStage(false)
+        : earlier(files, write).thenApply(run -> run.isRepeatedBy(write));
+  }
+
+  @Override
   public CompletionStage<Optional<String>> begin(JobFiles files, TableWrite write) {
     ReplaceRules.checkPossible(write);
-    return hasKey(files, write)
+    return isRepeat(files, write)
         .thenCompose(
             repeat ->
                 repeat
@@ -39,52 +58,111 @@ final class FolderCommitter implements TableCommitter {
     return TableFiles.of(files, write.table())
         .thenCompose(
             table ->
-                new LayoutCheck(files, write, table)
-                    .ofWriter()
+                checkWriter(files, write, table)
                     .thenApply(fits -> table.toState(write.mode() != WriteMode.APPEND)));
+  }
+
+  private static CompletionStage<Void> checkWriter(
+      JobFiles files, TableWrite write, TableFiles table) {
+    if (write.writer().isEmpty() || !write.mode().keepsRows()) {
+      return completedStage(null);
+    }
+    return TableModel.of(files, table)
+        .thenCompose(
+            model ->
+                model.isEmpty()
+                    ? completedStage(null)
+                    : new LayoutCheck(write, model.get().layout())
+                        .ofWriter(files, write.writer().get()));
   }
 
   /** All checks come after the version is read, so the merge fails if one of them is outdated. */
   @Override
-  public CompletionStage<Boolean> commit(
+  public CompletionStage<Optional<Map<String, Long>>> commit(
       JobFiles files, TableWrite write, String state, String staged) {
     return TableFiles.of(files, write.table())
         .thenCompose(
             table ->
                 Unconfirmed.checkFirst(files, write)
-                    .thenCompose(first -> hasKey(files, write))
+                    .thenCompose(first -> isRepeat(files, write))
                     .thenCompose(
                         repeat ->
                             repeat
-                                ? completedStage(true)
+                                ? completedStage(Optional.of(Map.of()))
                                 : TableFiles.of(files, staged)
                                     .thenCompose(
-                                        parts -> merge(files, write, state, table, parts))));
+                                        parts -> commit(files, write, state, table, parts))));
+  }
+
+  /**
+   * What a run does to the table.
+   *
+   * @param replaced its folders that go
+   */
+  private record Change(List<String> replaced, Map<String, Long> notes) {}
+
+  private static CompletionStage<Optional<Map<String, Long>>> commit(
+      JobFiles files, TableWrite write, String state, TableFiles table, TableFiles parts) {
+    return (write.mode().keepsRows()
+            ? TableModel.of(files, table)
+            : TableModel.ifReadable(files, table))
+        .thenCombine(
+            TableModel.of(files, parts),
+            (theirs, ours) ->
+                decide(
+                    write,
+                    state,
+                    table,
+                    parts,
+                    theirs.map(TableModel::layout),
+                    ours.map(TableModel::layout)))
+        .thenCompose(
+            change ->
+                new KeyFolders(files, write)
+                    .stage(table, parts, change.replaced())
+                    .thenCompose(keys -> merge(files, write, table, parts, keys))
+                    .thenApply(merged -> merged ? Optional.of(change.notes()) : Optional.empty()));
+  }
+
+  private static Change decide(
+      TableWrite write,
+      String state,
+      TableFiles table,
+      TableFiles parts,
+      Optional<Layout> theirs,
+      Optional<Layout> ours) {
+    Optional<LayoutCheck> check =
+        theirs.filter(both -> ours.isPresent()).map(layout -> new LayoutCheck(write, layout));
+    SortedMap<String, String> now = table.digests();
+    List<String> replaced =
+        ReplaceRules.replaced(
+            write,
+            now.keySet(),
+            parts.digests().keySet(),
+            check.map(it -> it.strings(ours.orElseThrow())).orElse(Set.of()));
+    ReplaceRules.checkUnchanged(write, replaced, TableFiles.digestsOf(state), now);
+    if (check.isPresent() && !write.mode().keepsRows()) {
+      return new Change(replaced, CommitNotes.changes(theirs.orElseThrow(), ours.orElseThrow()));
+    }
+    check.ifPresent(it -> it.check(ours.orElseThrow()));
+    return new Change(replaced, Map.of());
   }
 
   private static CompletionStage<Boolean> merge(
-      JobFiles files, TableWrite write, String state, TableFiles table, TableFiles parts) {
-    SortedMap<String, String> now = table.digests();
-    List<String> replaced = ReplaceRules.replaced(write, now.keySet(), parts.digests().keySet());
-    ReplaceRules.checkUnchanged(write, replaced, TableFiles.digestsOf(state), now);
-    return new LayoutCheck(files, write, table)
-        .ofParts(parts)
-        .thenCompose(
-            fits ->
-                keyIn(parts.root(), write)
-                    .map(files::makeFolder)
-                    .orElse(completedStage(Done.getInstance())))
-        .thenCompose(ready -> records(files, write, replaced, now.keySet()))
-        .thenCompose(
-            kept ->
-                files.merge(
-                    new FolderMerge(
-                        parts.root(),
-                        write.table(),
-                        Optional.of(table.version()),
-                        replaced.stream().map(folder -> write.table() + folder).toList(),
-                        kept,
-                        write.receipt())))
+      JobFiles files,
+      TableWrite write,
+      TableFiles table,
+      TableFiles parts,
+      KeyFolders.Upkeep keys) {
+    return files
+        .merge(
+            new FolderMerge(
+                parts.root(),
+                write.table(),
+                Optional.of(table.version()),
+                keys.replaced().stream().map(folder -> write.table() + folder).toList(),
+                keys.kept(),
+                write.receipt()))
         .thenApply(
             outcome -> {
               if (outcome == FolderMerge.Outcome.TAKEN) {
@@ -93,35 +171,5 @@ final class FolderCommitter implements TableCommitter {
               }
               return outcome == FolderMerge.Outcome.MERGED;
             });
-  }
-
-  /**
-   * The records of earlier runs that must outlive the replaced folders. A run that rewrites its
-   * table leaves their rows there, so their keys hold. Each folder may have been a run's output.
-   */
-  private static CompletionStage<List<String>> records(
-      JobFiles files, TableWrite write, List<String> replaced, Set<String> withFiles) {
-    if (!TableWrite.isAmong(write.table(), write.inputs())) {
-      return completedStage(List.of());
-    }
-    return Batches.flatMap(
-        ReplaceRules.foldersIn(replaced, withFiles),
-        folder ->
-            files
-                .names(write.table() + folder)
-                .thenApply(
-                    names ->
-                        names.stream()
-                            .filter(name -> name.equals(KEYS) || Unconfirmed.isRecord(name))
-                            .map(name -> (folder + "/" + name).substring(1))
-                            .toList()));
-  }
-
-  private static Optional<String> keyIn(String folder, TableWrite write) {
-    return write.key().map(key -> folder + "/" + KEYS + "/" + TableWrite.digest(key));
-  }
-
-  private static CompletionStage<Boolean> hasKey(JobFiles files, TableWrite write) {
-    return keyIn(write.table(), write).map(files::exists).orElse(completedStage(false));
   }
 }

@@ -38,4 +38,24 @@ record Layout(String format, List<String> folders, Optional<List<Column>> column
     return BinaryFormat.nameOf(head)
         .orElse(name.matches("(?s).*\\.(json|jsonl|ndjson)") ? JSON : TEXT);
   }
+
+  /**
+   * Grows whenever a table gets a column, or a column its type. A run that keeps rows never lowers
+   * it.
+   */
+  int width() {
+    return width(columns.orElse(List.of()));
+  }
+
+  private static int width(List<Column> columns) {
+    return columns.stream().mapToInt(one -> one.isUntyped() ? 1 : 2 + width(one.children())).sum();
+  }
+
+  /** The type of a column that names folders, if the files note it. */
+  Optional<Column.Kind> kindOfFolder(String name) {
+    return columns.orElse(List.of()).stream()
+        .filter(one -> one.name().equals(name))
+        .map(Column::kind)
+        .findFirst();
+  }
 }

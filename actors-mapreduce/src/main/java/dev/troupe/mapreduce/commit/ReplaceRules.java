@@ -44,8 +44,10 @@ final class ReplaceRules {
    *
    * @param there those of the table that have files
    * @param written likewise of the run
+   * @param strings the columns in which another spelling is another value
    */
-  static List<String> replaced(TableWrite write, Set<String> there, Set<String> written) {
+  static List<String> replaced(
+      TableWrite write, Set<String> there, Set<String> written, Set<String> strings) {
     if (write.mode() != WriteMode.REPLACE_FOLDERS) {
       return write.mode() == WriteMode.REPLACE_ALL ? List.of("") : List.of();
     } else if (written.contains("")) {
@@ -55,17 +57,18 @@ final class ReplaceRules {
     Map<List<String>, String> alike = new HashMap<>();
     for (String folder : written) {
       values.add(valuesOf(folder));
-      alike.put(loosely(folder), folder);
+      alike.put(loosely(folder, strings), folder);
     }
     SortedSet<String> replaced = new TreeSet<>(written);
     for (String folder : there) {
       if (values.contains(valuesOf(folder))) {
         replaced.add(folder); // other writers escape other characters
-      } else if (alike.containsKey(loosely(folder))) {
+      } else if (alike.containsKey(loosely(folder, strings))) {
         throw new InvalidJobException(
             ("the run writes %s%s, but the table has %s, so the rows might be there twice; write the"
-                    + " values as the table has them, or use replace-all")
-                .formatted(write.table(), alike.get(loosely(folder)), folder.substring(1)));
+                    + " values as the table has them, or use replace-all; --type NAME=string tells mr convert that they differ")
+                .formatted(
+                    write.table(), alike.get(loosely(folder, strings)), folder.substring(1)));
       }
     }
     return List.copyOf(replaced);
@@ -93,8 +96,14 @@ final class ReplaceRules {
   }
 
   /** Equal for values that readers take for one number, truth value or time. */
-  private static List<String> loosely(String folder) {
-    return valuesOf(folder).values().stream().map(ReplaceRules::looseValue).toList();
+  private static List<String> loosely(String folder, Set<String> strings) {
+    return valuesOf(folder).entrySet().stream()
+        .map(
+            one ->
+                strings.contains(one.getKey()) && one.getValue() != null
+                    ? "'" + one.getValue()
+                    : looseValue(one.getValue()))
+        .toList();
   }
 
   private static String looseValue(String value) {
@@ -102,6 +111,8 @@ final class ReplaceRules {
       return String.valueOf(value).toLowerCase(Locale.ROOT);
     } else if (value.matches("-?\\d{1,40}(\\.\\d{1,40})?")) {
       return new BigDecimal(value).stripTrailingZeros().toPlainString();
+    } else if (value.matches("\\d{4}[-/]\\d\\d?[-/]\\d\\d?")) {
+      return value.replaceAll("[-/]0?", "-");
     }
     return value.matches("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+Z?")
         ? value.replaceAll("\\D", "").replaceAll("0+$", "") + "T"

@@ -3,11 +3,13 @@ package dev.troupe.mapreduce.commit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.files.Batches;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,7 +34,7 @@ public record TableCommit(JobFiles files, TableWrite write) {
 
   private static final int MOST_STATE_BYTES = 4 << 20;
   private static final int MOST_TRIES = 50;
-  private static final int TAG_LENGTH = 12;
+
   private static final Pattern PART = Pattern.compile("(?s)(.*/part-[mr]-\\d+)((?:\\.\\w+)*)");
 
   /**
@@ -87,11 +89,19 @@ public record TableCommit(JobFiles files, TableWrite write) {
         + " exists already; --mode append, replace-folders or replace-all writes to it";
   }
 
+  /** See {@link TableCommitter#kept}. */
+  public CompletionStage<Map<String, String>> kept() {
+    return write.mode() == WriteMode.FAIL
+        ? completedStage(Map.of())
+        : refusing(
+            completedStage(write).thenCompose(run -> TableCommitter.of(run).kept(files, run)));
+  }
+
   /** For a run that makes more than a {@link TableWrite#isNewFolder() new folder}. */
   public CompletionStage<Begun> begin() {
     return refusing(
         OutputPlace.check(files, write)
-            .thenCompose(good -> Unconfirmed.isRecorded(files, write))
+            .thenCompose(good -> Unconfirmed.isRepeat(files, write))
             .thenCompose(
                 repeat ->
                     repeat
@@ -119,41 +129,47 @@ public record TableCommit(JobFiles files, TableWrite write) {
    *
    * @param begun the path of the file with what {@link #begin} has found
    * @param staged a folder that nothing is written to any more
+   * @return its {@link CommitNotes}; none if it was done before
    */
-  public CompletionStage<Done> commit(String begun, String staged) {
+  public CompletionStage<Map<String, Long>> commit(String begun, String staged) {
     return refusing(
             files
                 .exists(write.receipt())
-                .thenCompose(done -> done ? completedStage(true) : commitAnew(begun, staged)))
-        .exceptionallyCompose(this::unlessMerged)
-        .thenApply(done -> Done.getInstance());
+                .thenCompose(done -> done ? noNotes() : commitAnew(begun, staged)))
+        .exceptionallyCompose(this::unlessMerged);
+  }
+
+  private static CompletionStage<Map<String, Long>> noNotes() {
+    return completedStage(Map.of());
   }
 
   /** An earlier request may have arrived meanwhile, which makes all later steps fail. */
-  private CompletionStage<Boolean> unlessMerged(Throwable failure) {
+  private CompletionStage<Map<String, Long>> unlessMerged(Throwable failure) {
     return files
         .exists(write.receipt())
-        .thenCompose(done -> done ? completedStage(true) : CompletableFuture.failedStage(failure));
+        .thenCompose(done -> done ? noNotes() : CompletableFuture.failedStage(failure));
   }
 
-  private CompletionStage<Boolean> commitAnew(String path, String staged) {
+  private CompletionStage<Map<String, Long>> commitAnew(String path, String staged) {
     return begun(path)
         .thenCompose(
             begun ->
                 begun.isRepeat()
-                    ? completedStage(true)
+                    ? noNotes()
                     : tagParts(staged, begun)
                         .thenCompose(tagged -> Unconfirmed.stage(files, write, staged))
                         .thenCompose(ready -> tries(begun.state().get(), staged, MOST_TRIES)));
   }
 
-  private CompletionStage<Boolean> tries(String state, String staged, int left) {
+  private CompletionStage<Map<String, Long>> tries(String state, String staged, int left) {
     if (left == 0) {
       throw new JobFilesException(false, "other writers keep changing " + write.table(), null);
     }
     return Unconfirmed.checkFirst(files, write)
         .thenCompose(first -> TableCommitter.of(write).commit(files, write, state, staged))
-        .thenCompose(done -> done ? completedStage(true) : tries(state, staged, left - 1));
+        .thenCompose(
+            notes ->
+                notes.isPresent() ? completedStage(notes.get()) : tries(state, staged, left - 1));
   }
 
   /**
@@ -161,20 +177,42 @@ public record TableCommit(JobFiles files, TableWrite write) {
    * reader with an old listing fails, instead of reading some old files and some new ones.
    */
   private CompletionStage<List<Done>> tagParts(String staged, Begun begun) {
-    String tag = "-" + TableWrite.digest(write.folder() + begun.name()).substring(0, TAG_LENGTH);
+    String tag =
+        "-" + TableWrite.digest(write.folder() + begun.name()).substring(0, PartNames.TAG_LENGTH);
     return files
-        .inputs(List.of(staged))
+        .listing(List.of(staged))
+        .thenApply(found -> new TableFiles(staged, FolderVersion.ABSENT, found.files()))
         .thenCompose(
             parts ->
-                Batches.flatMap(
-                    parts.stream()
-                        .map(part -> PART.matcher(part.path()))
-                        .filter(Matcher::matches)
-                        .toList(),
-                    part ->
-                        files
-                            .move(part.group(), part.group(1) + tag + part.group(2), false)
-                            .thenApply(List::of)));
+                width(parts)
+                    .thenCompose(
+                        width ->
+                            Batches.flatMap(
+                                parts.all().stream()
+                                    .map(part -> PART.matcher(part.path()))
+                                    .filter(Matcher::matches)
+                                    .toList(),
+                                part ->
+                                    files
+                                        .move(
+                                            part.group(),
+                                            part.group(1) + tag + width + part.group(2),
+                                            false)
+                                        .thenApply(List::of))));
+  }
+
+  /** The end of the parts' names in a plain table. */
+  private CompletionStage<String> width(TableFiles parts) {
+    return write.log().isPresent()
+        ? completedStage("")
+        : TableModel.of(files, parts)
+            .thenApply(
+                model ->
+                    model
+                        .map(it -> it.layout().width())
+                        .filter(width -> width > 0)
+                        .map(width -> "-" + width)
+                        .orElse(""));
   }
 
   private static <T> CompletionStage<T> refusing(CompletionStage<T> stage) {

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.commit;
 
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.key.EarlierRun;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import java.util.Map;
 import java.util.Optional;
@@ -21,10 +22,19 @@ public interface TableCommitter {
   String kind();
 
   /**
+   * The parameters by which a run's tasks keep to what the table has. It comes before {@link
+   * #begin}.
+   */
+  CompletionStage<Map<String, String>> kept(JobFiles files, TableWrite write);
+
+  /** What has become of the run with this key; without a key, of the {@link Unconfirmed} one. */
+  CompletionStage<EarlierRun> earlier(JobFiles files, TableWrite write);
+
+  /**
    * Looks at the table before any task runs and before the input is listed, and changes nothing.
    *
-   * @return the state that {@link #commit} gets, up to 4 MB; empty if a run with this key has taken
-   *     effect
+   * @return the state that {@link #commit} gets, up to 4 MB; empty if it {@link
+   *     EarlierRun#isRepeatedBy repeats} an earlier run
    */
   CompletionStage<Optional<String>> begin(JobFiles files, TableWrite write);
 
@@ -33,9 +43,11 @@ public interface TableCommitter {
    * TableWrite#receipt()}. It may be called again, and twice at once, until that has happened.
    *
    * @param staged has the parts, under names that no other run gives; it may have none
-   * @return false if another writer was first, so that it is to be called again
+   * @return its {@link CommitNotes}; empty if another writer was first, so that it is to be called
+   *     again
    */
-  CompletionStage<Boolean> commit(JobFiles files, TableWrite write, String state, String staged);
+  CompletionStage<Optional<Map<String, Long>>> commit(
+      JobFiles files, TableWrite write, String state, String staged);
 
   /** For a local run: the files that make its parts a new table, by their paths in that. */
   default CompletionStage<Map<String, byte[]>> firstLog(

@@ -11,9 +11,7 @@ import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.LoggedTable;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -76,13 +74,6 @@ record TableFiles(String root, FolderVersion version, List<FileTree.Entry> all) 
     return digests;
   }
 
-  /** The newest file with bytes, which stands for the table's columns. */
-  Optional<FileTree.Entry> newest() {
-    return all.stream()
-        .filter(file -> file.length() > 0)
-        .max(Comparator.comparingLong(FileTree.Entry::fileId));
-  }
-
   /** The first line makes the parts' names differ from those of all earlier runs. */
   String toState(boolean withDigests) {
     StringBuilder state = new StringBuilder(version + "\n");
@@ -106,5 +97,15 @@ record TableFiles(String root, FolderVersion version, List<FileTree.Entry> all) 
                 digests.put(
                     URLDecoder.decode(line.substring(length), UTF_8), line.substring(0, length)));
     return digests;
+  }
+
+  /** The paths of the files at or below a folder, from that folder on. */
+  List<String> pathsIn(String folder) {
+    String start = root + folder;
+    return all.stream()
+        .map(FileTree.Entry::path)
+        .filter(path -> path.startsWith(start + "/"))
+        .map(path -> path.substring(start.length()))
+        .toList();
   }
 }

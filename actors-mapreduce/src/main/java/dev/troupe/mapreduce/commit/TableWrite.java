@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnLists;
+import dev.troupe.mapreduce.task.table.OutputColumns;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +110,48 @@ public record TableWrite(
   /** With those of the folders; empty if only the tasks will know them. */
   public Optional<List<Column>> columns() {
     return Optional.ofNullable(parameters.get(COLUMNS)).map(ColumnLists::parse);
+  }
+
+  /** Whether it is {@code mr convert}. */
+  public boolean converts() {
+    return writer.filter(OutputColumns::areFoundLater).isPresent();
+  }
+
+  /** Whether its output has each row of its input, and no other. */
+  public boolean copies() {
+    return converts()
+        && !writer.orElseThrow().skipBadRecords()
+        && !InputListing.ignoresLogs(parameters);
+  }
+
+  /** The run with further parameters, which its writer gets too. */
+  public TableWrite with(Map<String, String> more) {
+    return new TableWrite(
+        table,
+        folder,
+        inputs,
+        joined(parameters, more),
+        writer.map(job -> job.withParameters(joined(job.parameters(), more))));
+  }
+
+  private static Map<String, String> joined(Map<String, String> some, Map<String, String> more) {
+    Map<String, String> all = new TreeMap<>(some);
+    all.putAll(more);
+    return all;
+  }
+
+  /**
+   * The parameter by which a run that replaces all rows and names no folders keeps the table's, if
+   * it has their columns.
+   */
+  public Map<String, String> keptFolders(List<String> ofTable) {
+    List<Column> own = columns().orElse(List.of());
+    boolean keeps =
+        mode() == WriteMode.REPLACE_ALL
+            && !parameters.containsKey(TableParameters.FOLDERS)
+            && !ofTable.isEmpty()
+            && TableParameters.fillFolders(own, ofTable);
+    return keeps ? Map.of(TableParameters.FOLDERS, String.join(",", ofTable)) : Map.of();
   }
 
   /** Whether the table, or a part of it, is one of these inputs. */

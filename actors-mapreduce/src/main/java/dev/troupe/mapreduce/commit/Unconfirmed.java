@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileTree;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +56,44 @@ public final class Unconfirmed {
     return all;
   }
 
-  /** The folder that the command deletes once it knows of its success. */
+  /** The folder that tells of the append. */
   public static Optional<String> record(String table, Map<String, String> parameters) {
     return Optional.ofNullable(parameters.get(PARAMETER)).map(run -> table + PREFIX + run);
   }
 
+  /** The user has been told of the run's success, so the same command will append again. */
+  public static CompletionStage<List<Done>> confirm(
+      JobFiles files, String table, Map<String, String> parameters) {
+    Optional<String> record = record(table, parameters);
+    return record.isEmpty()
+        ? completedStage(List.of())
+        : files
+            .delete(record.get())
+            .thenCompose(deleted -> files.names(table))
+            .thenCompose(
+                names ->
+                    Batches.flatMap(
+                        names.stream()
+                            .map(name -> table + "/" + name)
+                            .filter(path -> path.startsWith(record.get()))
+                            .toList(),
+                        path -> files.delete(path).thenApply(List::of)));
+  }
+
   static boolean isRecord(String name) {
     return ("/" + name).startsWith(PREFIX);
+  }
+
+  /** Fails if the command has appended before, but its rows may be gone. */
+  static CompletionStage<Boolean> isRepeat(JobFiles files, TableWrite write) {
+    return isRecorded(files, write)
+        .thenCompose(
+            recorded ->
+                recorded
+                    ? TableCommitter.of(write)
+                        .earlier(files, write)
+                        .thenApply(run -> run.isRepeatedByCommand(write))
+                    : completedStage(false));
   }
 
   static CompletionStage<Boolean> isRecorded(JobFiles files, TableWrite write) {

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
 import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.MastersBehavior;
+import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.coordinator.JobState.Committing;
 import dev.troupe.mapreduce.coordinator.JobState.Ended;
 import dev.troupe.mapreduce.coordinator.JobState.Mapping;
@@ -23,10 +24,10 @@ import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.StashGuard;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -90,7 +91,7 @@ public final class Coordinator
   /** What a task has written has its place among the job's output, or not. */
   private record PartMoved(Draft draft, Throwable failure) implements Command {}
 
-  private record OutputMoved(Throwable failure) implements Command {}
+  private record OutputMoved(Map<String, Long> notes, Throwable failure) implements Command {}
 
   /** Users configure this logger by the name that the README gives. */
   private static final Logger LOG = LoggerFactory.getLogger("dev.troupe.mapreduce.Coordinator");
@@ -108,6 +109,7 @@ public final class Coordinator
 
   private boolean willRead;
   private boolean moving;
+  private Map<String, Long> commitNotes = Map.of();
 
   private Coordinator(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
     super(context, Command.class, persistenceId(setup));
@@ -268,7 +270,7 @@ public final class Coordinator
       scheduler.giveOutWhileReducing();
     } else if (state instanceof Committing && !moving) {
       moving = true;
-      context.pipeToSelf(moveOutput(state), (done, failure) -> new OutputMoved(failure));
+      context.pipeToSelf(moveOutput(state), OutputMoved::new);
     }
     scheduler.declineUnused(state instanceof Mapping ? TaskId.Kind.MAP : TaskId.Kind.REDUCE);
   }
@@ -332,7 +334,7 @@ public final class Coordinator
   }
 
   private Effect<OfCoordinator, JobState> onCheck(Running state, Check check) {
-    setup.registry().tell(scheduler.status(state.phase));
+    tellStatus(state);
     Optional<String> lostRight = setup.files().owner(setup.job()).flatMap(OwnedJobRules::lostRight);
     if (lostRight.isPresent() && !(state instanceof Committing)) {
       return finish(state, lostRight.get());
@@ -373,7 +375,7 @@ public final class Coordinator
     return carryOut(state, reader);
   }
 
-  private CompletionStage<Done> moveOutput(JobState state) {
+  private CompletionStage<Map<String, Long>> moveOutput(JobState state) {
     return setup.spec().isMapOnly() && setup.splits().isEmpty()
         ? commit().commitNothing()
         : commit().commitJob(state.progress.counters());
@@ -386,6 +388,7 @@ public final class Coordinator
   private Effect<OfCoordinator, JobState> onOutputMoved(Committing state, OutputMoved moved) {
     moving = false;
     if (moved.failure() == null) {
+      commitNotes = moved.notes();
       return finish(state, "");
     }
     return JobFilesException.isLasting(moved.failure())
@@ -403,12 +406,16 @@ public final class Coordinator
   }
 
   private Effect<OfCoordinator, JobState> repeatResult(Ended state, Check check) {
-    setup.registry().tell(scheduler.status(state.phase));
+    tellStatus(state);
     return Effect().none();
   }
 
   private void over(JobState state) {
     scheduler.stopAll();
-    setup.registry().tell(scheduler.status(state.phase));
+    tellStatus(state);
+  }
+
+  private void tellStatus(JobState state) {
+    setup.registry().tell(CommitNotes.addedTo(scheduler.status(state.phase), commitNotes));
   }
 }

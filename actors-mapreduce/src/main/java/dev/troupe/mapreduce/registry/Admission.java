@@ -18,6 +18,7 @@ import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.commit.WriteMode;
+import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.mapreduce.task.PipelineStage;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Decides for the registry whether a submitted job is planned, and then whether it is accepted. */
@@ -123,6 +125,13 @@ public final class Admission {
     return Optional.of(conflict.isPresent() ? new Refuse(false, conflict.get()) : new Join(job));
   }
 
+  /**
+   * The job that this decision joins, if that is done. The plan has to look at its result first.
+   */
+  public static Optional<DoneJob> done(RegistryState state, Optional<Decision> byKey) {
+    return byKey.orElse(null) instanceof Join join ? state.done(join.job()) : Optional.empty();
+  }
+
   /** A chain's driver looks at its inputs and its output. */
   private Decision decideChain(RegistryState state, Submit submit, JobSpec spec) {
     String job = submit.job();
@@ -136,21 +145,30 @@ public final class Admission {
     return ifRoom(state, submit, chain);
   }
 
-  public CompletionStage<JobPlan> plan(Submit submit) {
+  public CompletionStage<JobPlan> plan(Submit submit, Optional<DoneJob> done) {
     planning.add(submit.job());
     JobSpec spec = GivenInputs.restored(JobKey.withDigest(VersionMark.remove(submit.spec())));
+    String job = submit.job();
+    boolean onlyAsks = done.isPresent() && spec.inputs().isEmpty();
     Optional<String> refusal =
         files
-            .owner(submit.job())
+            .owner(job)
+            .filter(user -> !onlyAsks)
             .flatMap(user -> OwnedJobRules.refusal(user, spec).or(workers::whyNoneHasSandbox));
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(new JobPlan(null, List.of(), false, refusal.get()));
-    } else if (ChainJob.is(spec)) {
-      return CompletableFuture.completedFuture(new JobPlan(spec, List.of(), false, ""));
     }
     InputPlan.Workers known = new InputPlan.Workers(workers.slots(), workers.anyIsOld());
     try {
-      return JobPlan.of(submit.job(), spec, files.forJob(submit.job()), limits, known);
+      JobFiles own = files.forJob(job);
+      Function<JobSpec, CompletionStage<JobPlan>> plan =
+          work ->
+              ChainJob.is(work)
+                  ? CompletableFuture.completedFuture(new JobPlan(work, List.of(), false, ""))
+                  : JobPlan.of(job, work, own, limits, known);
+      return JobKey.of(spec).isPresent()
+          ? KeyedPlan.of(job, spec, done, own, plan)
+          : plan.apply(spec);
     } catch (
         RuntimeException malformed) { // else its sender would restart the registry again and again
       return CompletableFuture.completedFuture(
@@ -174,11 +192,16 @@ public final class Admission {
   /**
    * Accepts or refuses a job whose planning has ended.
    *
+   * @param done the job whose result the plan has looked at
    * @param failure of the planning; null if there is a plan
    */
-  public Decision decide(RegistryState state, Submit submit, JobPlan plan, Throwable failure) {
+  public Decision decide(
+      RegistryState state, Submit submit, Optional<DoneJob> done, JobPlan plan, Throwable failure) {
     Optional<Decision> keyed = byKey(state, submit);
-    if (keyed.isPresent()) {
+    boolean lookedAt = done.isPresent() && done.equals(done(state, keyed));
+    if (KeyedPlan.STANDS.equals(plan)) {
+      return keyed.orElse(new Refuse(true, "the job with this key has just been forgotten"));
+    } else if (keyed.isPresent() && !lookedAt) {
       return keyed.get();
     }
     Optional<String> chain = ChainJob.chainOf(submit.job());

@@ -52,9 +52,10 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
         spec,
         files,
         workers,
-        () ->
+        fitted ->
             jar(spec, files)
-                .thenCompose(has -> has ? splits(job, spec, files, limits, workers) : noJar(spec)));
+                .thenCompose(
+                    has -> has ? splits(job, fitted, files, limits, workers) : noJar(spec)));
   }
 
   private static Optional<String> mistake(String job, JobSpec spec, Limits limits) {

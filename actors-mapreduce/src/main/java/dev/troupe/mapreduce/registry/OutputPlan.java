@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Looks at a job's output before its input is listed, and keeps what its commit has to know. */
 final class OutputPlan {
@@ -30,17 +30,29 @@ final class OutputPlan {
       JobSpec spec,
       JobFiles files,
       InputPlan.Workers workers,
-      Supplier<CompletionStage<JobPlan>> rest) {
+      Function<JobSpec, CompletionStage<JobPlan>> rest) {
     TableWrite write = TableWrite.of(job, spec);
     TableCommit commit = new TableCommit(files, write);
     if (write.isNewFolder()) {
-      return commit.checkFree().thenCompose(free -> rest.get());
+      return commit.checkFree().thenCompose(free -> rest.apply(spec));
     }
     return commit
+        .kept()
+        .thenApply(write::with)
+        .thenCompose(kept -> begin(kept, files, workers, rest));
+  }
+
+  private static CompletionStage<JobPlan> begin(
+      TableWrite write,
+      JobFiles files,
+      InputPlan.Workers workers,
+      Function<JobSpec, CompletionStage<JobPlan>> rest) {
+    JobSpec spec = write.writer().orElseThrow();
+    return new TableCommit(files, write)
         .begin()
         .thenCompose(
             begun ->
-                (begun.isRepeat() ? completedStage(withoutInput(spec, workers)) : rest.get())
+                (begun.isRepeat() ? completedStage(withoutInput(spec, workers)) : rest.apply(spec))
                     .thenCompose(plan -> withState(plan, begun, write.folder(), files)));
   }
 

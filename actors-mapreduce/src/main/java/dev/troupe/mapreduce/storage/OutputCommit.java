@@ -87,13 +87,13 @@ public record OutputCommit(JobFiles files, String job, JobSpec spec) {
                     : files.move(JobPaths.draft(attempt), folder, false));
   }
 
-  /** Makes the output appear, whole and at once. */
-  public CompletionStage<Done> commitJob(Map<String, Long> counters) {
+  /** Makes the output appear, whole and at once, and returns the commit's notes. */
+  public CompletionStage<Map<String, Long>> commitJob(Map<String, Long> counters) {
     return commit(folder -> gather(counters, folder));
   }
 
   /** Commits a job that has had no task. */
-  public CompletionStage<Done> commitNothing() {
+  public CompletionStage<Map<String, Long>> commitNothing() {
     return commit(files::makeFolder);
   }
 
@@ -103,10 +103,11 @@ public record OutputCommit(JobFiles files, String job, JobSpec spec) {
    *
    * @param gather makes a folder with all parts appear
    */
-  private CompletionStage<Done> commit(Function<String, CompletionStage<Done>> gather) {
+  private CompletionStage<Map<String, Long>> commit(
+      Function<String, CompletionStage<Done>> gather) {
     TableWrite write = TableWrite.of(job, spec);
     if (write.isNewFolder() || !spec.parameters().containsKey(TableCommit.BEGUN)) {
-      return gather.apply(spec.outputFolder());
+      return gather.apply(spec.outputFolder()).thenApply(done -> Map.of());
     }
     String staged = JobPaths.folder(job) + "/staged";
     String begun = spec.parameters().get(TableCommit.BEGUN);

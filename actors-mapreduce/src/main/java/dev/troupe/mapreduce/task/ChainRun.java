@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import java.util.HashMap;
@@ -37,6 +38,19 @@ public final class ChainRun implements Steps {
      * @return false if the chain has taken effect before
      */
     boolean begin(Optional<JobSpec> writer);
+
+    /**
+     * The parameters by which the steps keep to what an existing output has. It comes before {@link
+     * #begin}.
+     */
+    default Map<String, String> kept(Optional<JobSpec> writer) {
+      return Map.of();
+    }
+
+    /** The {@link CommitNotes}, after {@link #commit}. */
+    default Map<String, Long> commitNotes() {
+      return Map.of();
+    }
 
     /** The file that stands for the columns of an output that exists. */
     Optional<String> newestOutput();
@@ -95,7 +109,7 @@ public final class ChainRun implements Steps {
   private final Backend backend;
   private final List<String> inputs;
   private final String folder;
-  private final Parameters parameters;
+  private Parameters parameters;
   private final Map<String, JobStatus> kept = new HashMap<>();
   private boolean begun;
   private int count;
@@ -133,7 +147,7 @@ public final class ChainRun implements Steps {
     }
     JobStatus last = statusOf(result);
     backend.commit(result.folder());
-    return ofChain(last, output);
+    return CommitNotes.addedTo(ofChain(last, output), backend.commitNotes());
   }
 
   private static JobStatus repeated(String name, String output) {
@@ -150,10 +164,21 @@ public final class ChainRun implements Steps {
   }
 
   private void begin(Optional<JobSpec> writer) {
-    if (!begun && !backend.begin(writer)) {
+    if (begun) {
+      return;
+    }
+    Map<String, String> more = backend.kept(writer);
+    parameters = new Parameters(joined(more, parameters.asMap()));
+    if (!backend.begin(writer.map(job -> job.withParameters(joined(more, job.parameters()))))) {
       throw new Repeated();
     }
     begun = true;
+  }
+
+  private static Map<String, String> joined(Map<String, String> some, Map<String, String> winning) {
+    Map<String, String> all = new TreeMap<>(some);
+    all.putAll(winning);
+    return all;
   }
 
   /** How a step has ended that the chain has not deleted. */
@@ -202,9 +227,8 @@ public final class ChainRun implements Steps {
 
   @Override
   public Step run(Job job, List<String> from, Map<String, String> own) throws InterruptedException {
-    Map<String, String> all = new TreeMap<>(parameters.asMap());
-    all.putAll(own);
-    return runWith(job, from, all);
+    begin(Optional.empty());
+    return runWith(job, from, joined(parameters.asMap(), own));
   }
 
   /** Keeps a small file until the chain ends, and returns its path. */

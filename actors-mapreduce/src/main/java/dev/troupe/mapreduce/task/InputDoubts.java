@@ -146,7 +146,7 @@ final class InputDoubts {
                   : TableInput.whole(job, file.path(), bytes, new BadInput(file.path(), true))) {
         boolean sawAll = read(rows, file.path()) && piece.length() == file.length();
         incomplete |= rows.syntax() == Rows.Syntax.JSON && !sawAll;
-        names.add(rows.columns());
+        names.add(rows.declared());
       }
     }
     FolderColumns.of(entry.path()).keySet().forEach(names::field);

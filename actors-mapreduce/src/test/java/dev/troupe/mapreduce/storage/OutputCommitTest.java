@@ -85,7 +85,7 @@ class OutputCommitTest {
     OutputCommit commit = new OutputCommit(files, "job", csv);
     List<AttemptId> attempts =
         Stream.of(0, 1).map(task -> new AttemptId("job", TaskId.reduce(task), 0)).toList();
-    List<Supplier<CompletionStage<Done>>> steps =
+    List<Supplier<CompletionStage<?>>> steps =
         List.of(
             () -> commit.commitTask(attempts.get(0), rows(first)),
             () -> commit.commitTask(attempts.get(1), rows(second)),
@@ -94,7 +94,7 @@ class OutputCommitTest {
       paths.clear();
       attempts.forEach(attempt -> paths.add(JobPaths.draft(attempt)));
       callsLeft = crash;
-      for (Supplier<CompletionStage<Done>> step : steps) {
+      for (Supplier<CompletionStage<?>> step : steps) {
         if (!succeeds(step.get())) {
           callsLeft = Integer.MAX_VALUE;
           assertThat(succeeds(step.get())).isTrue();

@@ -5,10 +5,12 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.PipelineStage;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /** A job as {@code mr --json} prints it, and as the page reads it. */
@@ -36,6 +38,8 @@ public final class JobJson {
             job.endedMillis() == 0 ? null : Instant.ofEpochMilli(job.endedMillis()).toString());
     JobOwner.of(job.job()).ifPresent(user -> json.put("user", user));
     ChainJob.chainOf(job.job()).ifPresent(chain -> json.put("chain", chain));
+    Optional.ofNullable(job.counters().get(CommitNotes.VERSION))
+        .ifPresent(version -> json.put("version", version));
     PipelineStage.of(job).ifPresent(stage -> json.set("stage", of(stage)));
     return json.set("counters", Json.MAPPER.valueToTree(job.counters()));
   }

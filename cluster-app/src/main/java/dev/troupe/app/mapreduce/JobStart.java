@@ -137,8 +137,8 @@ public final class JobStart {
   /** The user has been told of the run's success, so the same command will append again. */
   @InternalApi
   public void confirm(JobStatus done, Map<String, String> parameters) {
-    Unconfirmed.record(done.outputFolder(), parameters)
-        .ifPresent(path -> GfsConnection.await(new JobClientFiles(client).delete(path)));
+    GfsConnection.await(
+        Unconfirmed.confirm(new JobClientFiles(client), done.outputFolder(), parameters));
   }
 
   /** The position of an input tells its mapper, so such a job keeps its patterns. */

@@ -120,6 +120,7 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client)
     }
     return Source.completionStage(gfs.list(ended.outputFolder()))
         .mapConcat(files -> files)
+        .filterNot(file -> file.path().startsWith(ended.outputFolder() + "/.troupe-"))
         .mapAsync(
             1,
             file ->

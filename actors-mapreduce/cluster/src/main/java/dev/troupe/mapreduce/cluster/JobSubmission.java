@@ -243,6 +243,16 @@ public record JobSubmission(
     }
 
     @Override
+    public Map<String, String> kept(Optional<JobSpec> writer) {
+      return table.kept(writer);
+    }
+
+    @Override
+    public Map<String, Long> commitNotes() {
+      return table.notes();
+    }
+
+    @Override
     public Optional<String> newestOutput() {
       return table.newestFile();
     }

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.cluster.driver.DriverTask;
+import dev.troupe.mapreduce.key.DoneJob;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -30,7 +31,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param parameters the user's, with a digest of the work if they have a key
  */
 @InternalApi
-public record KeyedWork(Map<String, String> parameters) {
+public record KeyedWork(List<String> inputs, Map<String, String> parameters) {
 
   /** Reads all attachments if there is a key. */
   public static KeyedWork of(
@@ -40,28 +41,30 @@ public record KeyedWork(Map<String, String> parameters) {
       Map<String, String> parameters,
       JobAttachments attachments) {
     if (!parameters.containsKey(JobKey.NAME)) {
-      return new KeyedWork(parameters);
+      return new KeyedWork(inputs, parameters);
     }
     // A lambda has another name in each JVM, so the class around it stands for it.
     String lasting = type.replaceFirst("\\$\\$Lambda.*", "");
     Map<String, String> all = new TreeMap<>(parameters);
     all.put(JobKey.DIGEST, JobKey.digest(lasting, inputs, output, parameters, sums(attachments)));
-    return new KeyedWork(all);
+    return new KeyedWork(inputs, all);
   }
 
   /**
-   * Blocks, and returns the work that runs or is done under this key. Asking first spares a retry
-   * its upload, and the inputs that finished work does not need. The registry decides again when
-   * the job comes.
+   * Blocks, and returns the work that runs under this key, or whose result is still there. Asking
+   * first spares a retry its upload, and the inputs that finished work does not need. The registry
+   * decides again when the job comes.
    */
   public Optional<JobStatus> join(JobSubmission.Registry registry, Optional<String> owner) {
     if (!parameters.containsKey(JobKey.NAME)) {
       return Optional.empty();
     }
+    Map<String, String> asked = new TreeMap<>(parameters);
+    asked.put(DoneJob.INPUTS, String.join("\0", inputs));
     JobSpec question =
         DriverTask.describeChain(KeyedWork.class, List.of("/"), "/none", Map.of(), Optional.empty())
             .withInputs(List.of())
-            .withParameters(parameters);
+            .withParameters(asked);
     try {
       String id = JobPreparation.newId(owner, "key");
       return Optional.of(registry.submit(id, question).toCompletableFuture().join());

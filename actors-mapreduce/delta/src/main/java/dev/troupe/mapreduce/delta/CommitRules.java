@@ -2,22 +2,31 @@ package dev.troupe.mapreduce.delta;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.FitRules;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.commit.Unconfirmed;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.logged.Partitions;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.Constraints;
+import dev.troupe.mapreduce.task.table.Convert;
+import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,12 +37,40 @@ import java.util.stream.Collectors;
  */
 record CommitRules(Snapshot table, TableWrite write) {
 
-  /** Sets our transactions apart from those of other applications. */
-  private static final String KEY_PREFIX = "troupe:";
+  private static final Pattern VERSION = Pattern.compile("@v(\\d{1,18})/*");
 
-  /** Whether a run with this key has taken effect. */
-  boolean isRepeat() {
-    return write.key().filter(key -> table.transactions.containsKey(KEY_PREFIX + key)).isPresent();
+  /** See {@link TableCommitter#kept}. */
+  Map<String, String> kept() {
+    if (!table.exists()) {
+      return Map.of();
+    }
+    Map<String, String> kept = new HashMap<>(write.keptFolders(table.shape().partitionedBy()));
+    kept.putAll(SchemaRules.constraints(keptSchema()).toParameters());
+    if (keepsRows() && table.files().stream().anyMatch(this::hasIsoFolder)) {
+      kept.put(FolderColumns.ISO_TIMES, "true");
+    }
+    return kept;
+  }
+
+  /** As earlier releases have spelled times. */
+  private boolean hasIsoFolder(Action file) {
+    Map<String, String> folders = FolderColumns.of(FilePaths.decoded(file.text("path")));
+    return table.shape().columns().stream()
+        .filter(
+            column ->
+                column.kind() == Column.Kind.INSTANT || column.kind() == Column.Kind.DATE_TIME)
+        .map(column -> folders.get(column.name()))
+        .anyMatch(time -> time != null && time.matches("[-+\\d]+T.*"));
+  }
+
+  /** The table's, unless the user has asked for an int where it has a byte or a short. */
+  private Action keptSchema() {
+    return SchemaRules.widened(
+        table.schema(),
+        name ->
+            write.mode() == WriteMode.REPLACE_ALL
+                && write.converts()
+                && Convert.namesType(write.parameters(), name));
   }
 
   /** Refuses what cannot work whatever the run's columns are. */
@@ -75,16 +112,15 @@ record CommitRules(Snapshot table, TableWrite write) {
             && new Parameters(write.parameters())
                 .choice(FitRules.ADD_COLUMNS, "false", "true")
                 .equals("true");
-    Optional<String> misfit =
-        table.exists()
-            ? FitRules.misfit(table.shape().columns(), run.columns(), mayAdd)
-                .or(() -> Features.unwritableColumn(table.schema()))
-            : Optional.of("there is no table");
-    if (misfit.isPresent() && keepsRows()) {
-      throw misfit(misfit.get());
+    if (keepsRows()) {
+      FitRules.misfit(table.shape().columns(), run.columns(), mayAdd)
+          .ifPresent(
+              why -> {
+                throw misfit(why);
+              });
     }
-    Action own = Schema.of(run.columns());
-    Action schema = misfit.isPresent() ? own : Schema.merged(table.schema(), own);
+    Action own = SchemaRules.untypedAfter(Schema.of(run.columns()), table.files());
+    Action schema = table.exists() ? SchemaRules.merged(keptSchema(), own, !keepsRows()) : own;
     Schema.clash(schema)
         .or(() -> table.exists() ? Features.lackedFor(table, schema) : Optional.empty())
         .ifPresent(
@@ -131,39 +167,98 @@ record CommitRules(Snapshot table, TableWrite write) {
   /** The lines of the next entry of the log. */
   List<Action> entry(Parts parts, long millis) {
     checkTable();
-    List<Action> lines = new ArrayList<>(List.of(Action.of("commitInfo", provenance(millis))));
-    write
-        .key()
-        .map(key -> Action.of("appId", KEY_PREFIX + key, "version", 0L, "lastUpdated", millis))
-        .ifPresent(transaction -> lines.add(Action.of("txn", transaction)));
-    if (parts.shape().isPresent()) {
-      lines.addAll(definition(parts, parts.shape().get(), millis));
-    } else if (!table.exists()) {
+    if (parts.shape().isEmpty() && !table.exists()) {
       throw new InvalidJobException(
           "the run has no rows, so it cannot tell the columns of the new table " + write.table());
     }
+    TableShape after = after(parts);
+    boolean merges = isMerge(after);
+    List<Action> lines =
+        new ArrayList<>(List.of(Action.of("commitInfo", provenance(merges, millis))));
+    lines.addAll(RunHistory.transactions(write, parts.all().size(), millis));
+    parts.shape().ifPresent(run -> lines.addAll(definition(parts, run, millis)));
     table.files().stream()
         .filter(replaced(parts))
-        .forEach(file -> lines.add(Action.of("remove", removal(file, millis))));
-    parts.all().forEach(part -> lines.add(Action.of("add", addition(parts, part, millis))));
+        .forEach(
+            file ->
+                lines.add(Action.of("remove", removal(file, millis).with("dataChange", !merges))));
+    Statistics statistics =
+        new Statistics(after, table.exists() ? table.properties() : Action.of());
+    parts
+        .all()
+        .forEach(
+            part ->
+                lines.add(
+                    Action.of(
+                        "add",
+                        addition(parts, part, statistics, millis).with("dataChange", !merges))));
     return lines;
   }
 
-  private Action provenance(long millis) {
+  private TableShape after(Parts parts) {
+    return parts
+        .shape()
+        .map(run -> new TableShape(Schema.columns(schema(run)), run.partitionedBy()))
+        .orElseGet(table::shape);
+  }
+
+  /** See {@link CommitNotes}. */
+  Map<String, Long> notes(Parts parts) {
+    Map<String, Long> notes = new HashMap<>(Map.of(CommitNotes.VERSION, table.version() + 1));
+    if (table.exists() && !keepsRows()) {
+      notes.putAll(CommitNotes.changes(table.shape(), after(parts)));
+    }
+    return notes;
+  }
+
+  /**
+   * The version whose rows the run brings back, all of them or those of the partitions that it
+   * replaces.
+   */
+  private Optional<Long> copiedVersion() {
+    String input = write.inputs().get(0);
+    if (!table.exists()
+        || !write.copies()
+        || write.inputs().size() > 1
+        || write.mode() == WriteMode.APPEND
+        || !TableWrite.isAmong(write.table(), write.inputs())) {
+      return Optional.empty();
+    }
+    String rest = input.substring(write.table().length());
+    Matcher version = VERSION.matcher(rest);
+    if (version.matches()) {
+      return Optional.of(Long.valueOf(version.group(1)))
+          .filter(number -> write.mode() == WriteMode.REPLACE_ALL);
+    }
+    return rest.matches("/*") || (rest.startsWith("/") && write.mode() == WriteMode.REPLACE_FOLDERS)
+        ? Optional.of(table.version())
+        : Optional.empty();
+  }
+
+  /** Whether only the files change. Streaming readers pass over such a version. */
+  private boolean isMerge(TableShape after) {
+    return copiedVersion().equals(Optional.of(table.version())) && after.equals(table.shape());
+  }
+
+  private Action provenance(boolean merges, long millis) {
     String mode =
         switch (write.mode()) {
           case FAIL -> "ErrorIfExists";
           case APPEND -> "Append";
           case REPLACE_FOLDERS, REPLACE_ALL -> "Overwrite";
         };
+    Map<String, String> parameters = new TreeMap<>(merges ? Map.of() : Map.of("mode", mode));
+    copiedVersion().ifPresent(version -> parameters.put(RunHistory.COPY_OF, version.toString()));
+    Optional.ofNullable(write.parameters().get(Unconfirmed.PARAMETER))
+        .ifPresent(command -> parameters.put(RunHistory.COMMAND, command));
     // A job may have read the table, so it never claims to be a blind append.
     return Action.of(
         "timestamp",
         millis,
         "operation",
-        "WRITE",
+        merges ? "OPTIMIZE" : "WRITE",
         "operationParameters",
-        Map.of("mode", mode),
+        parameters,
         "engineInfo",
         "Troupe");
   }
@@ -174,12 +269,24 @@ record CommitRules(Snapshot table, TableWrite write) {
     for (Action field : schema.objects("fields")) {
       String name = field.text("name");
       if (!field.isTrue("nullable")
-          && parts.all().stream().anyMatch(part -> part.withNulls().contains(name))) {
+          && !(field.fields().get("type") instanceof Map)
+          && parts.all().stream().anyMatch(part -> part.lacksValueIn(name))) {
         throw misfit("its column " + name + " is NOT NULL, and a row of the run has no value");
       }
     }
+    Constraints constraints = SchemaRules.constraints(schema);
+    for (Parts.Part part : parts.all()) {
+      constraints
+          .unprovenBy(part.statistics().constraints())
+          .ifPresent(
+              column -> {
+                throw misfit(
+                    "its column %s is NOT NULL, a byte or a short, which the run's tasks have not checked; run it again, after any upgrade"
+                        .formatted(column));
+              });
+    }
     if (table.exists()
-        && schema.equals(table.schema())
+        && schema.equals(table.loggedSchema())
         && run.partitionedBy().equals(table.shape().partitionedBy())) {
       return List.of();
     }
@@ -207,8 +314,6 @@ record CommitRules(Snapshot table, TableWrite write) {
         file.text("path"),
         "deletionTimestamp",
         millis,
-        "dataChange",
-        true,
         "extendedFileMetadata",
         true,
         "partitionValues",
@@ -217,13 +322,12 @@ record CommitRules(Snapshot table, TableWrite write) {
         file.number("size"));
   }
 
-  private static Action addition(Parts parts, Parts.Part part, long millis) {
+  private static Action addition(Parts parts, Parts.Part part, Statistics statistics, long millis) {
     return Action.of(
         "path", FilePaths.encoded(part.path()),
         "partitionValues", PartitionValues.texts(parts.shape().orElseThrow(), part.partition()),
         "size", part.size(),
         "modificationTime", millis,
-        "dataChange", true,
-        "stats", part.statistics());
+        "stats", statistics.of(part.statistics()));
   }
 }

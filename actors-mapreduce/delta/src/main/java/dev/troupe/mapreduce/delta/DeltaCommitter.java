@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.RunColumns;
 import dev.troupe.mapreduce.commit.TableCommitter;
 import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.key.EarlierRun;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.LoggedTable;
 import dev.troupe.mapreduce.task.logged.LogSource;
@@ -29,19 +30,47 @@ public final class DeltaCommitter implements TableCommitter {
   @Override
   public CompletionStage<Optional<String>> begin(JobFiles files, TableWrite write) {
     LogFiles log = new LogFiles(LogSource.of(files), write.table());
+    return isRepeat(files, write)
+        .thenCompose(
+            repeat ->
+                repeat
+                    ? completedFuture(Optional.empty())
+                    : log.listIfThere()
+                        .thenCompose(log::newest)
+                        .thenCompose(
+                            table -> {
+                              CommitRules rules = new CommitRules(table, write);
+                              rules.checkTable();
+                              return (table.exists()
+                                      ? completedFuture(null)
+                                      : checkPlace(files, write.table()))
+                                  .thenCompose(free -> checkColumns(files, rules))
+                                  .thenApply(fits -> Optional.of(Transaction.state(table)));
+                            }));
+  }
+
+  private CompletionStage<Boolean> isRepeat(JobFiles files, TableWrite write) {
+    return write.key().isEmpty()
+        ? completedFuture(false)
+        : earlier(files, write).thenApply(run -> run.isRepeatedBy(write));
+  }
+
+  @Override
+  public CompletionStage<EarlierRun> earlier(JobFiles files, TableWrite write) {
+    LogFiles log = new LogFiles(LogSource.of(files), write.table());
+    return log.listIfThere()
+        .thenCompose(
+            listing ->
+                log.newest(listing)
+                    .thenCompose(table -> RunHistory.find(log, listing, table, write)));
+  }
+
+  @Override
+  public CompletionStage<Map<String, String>> kept(JobFiles files, TableWrite write) {
+    LogFiles log = new LogFiles(LogSource.of(files), write.table());
     return log.listIfThere()
         .thenCompose(log::newest)
-        .thenCompose(
-            table -> {
-              CommitRules rules = new CommitRules(table, write);
-              if (rules.isRepeat()) {
-                return completedFuture(Optional.empty());
-              }
-              rules.checkTable();
-              return (table.exists() ? completedFuture(null) : checkPlace(files, write.table()))
-                  .thenCompose(free -> checkColumns(files, rules))
-                  .thenApply(fits -> Optional.of(Transaction.state(table)));
-            });
+        .thenApply(table -> new CommitRules(table, write).kept());
   }
 
   /** A new table must hide no files, and lie in no other table. */
@@ -99,7 +128,7 @@ public final class DeltaCommitter implements TableCommitter {
   }
 
   @Override
-  public CompletionStage<Boolean> commit(
+  public CompletionStage<Optional<Map<String, Long>>> commit(
       JobFiles files, TableWrite write, String state, String staged) {
     return Parts.in(LogSource.of(files), staged, write)
         .thenCompose(parts -> new Transaction(files, write, state, staged, parts).commit());

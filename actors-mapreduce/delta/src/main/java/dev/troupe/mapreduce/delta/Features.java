@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Refuses a table that demands of its readers or writers what we do not do ("Table Features"). */
 final class Features {
@@ -113,30 +112,6 @@ final class Features {
         .filter(prefix -> keys.stream().anyMatch(key -> key.toString().startsWith(prefix)))
         .map(prefix -> OF_COLUMNS.get(prefix) + " (column " + field.text("name") + ")")
         .toList();
-  }
-
-  /** Says which column has a type that jobs do not write, or a NOT NULL that no footer proves. */
-  static Optional<String> unwritableColumn(Action schema) {
-    for (Action field : schema.objects("fields")) {
-      Optional<String> type =
-          Schema.typeNames(field).filter(Set.of("byte", "short", "void")::contains).findFirst();
-      if (type.isPresent()) {
-        return Optional.of(
-            "its column %s has the type %s, which Troupe does not write"
-                .formatted(field.text("name"), type.get()));
-      } else if (field.fields().get("type") instanceof Map
-          && Schema.walk(field).anyMatch(Features::isNotNull)) {
-        return Optional.of(
-            "its nested column %s has a NOT NULL, which Troupe does not check"
-                .formatted(field.text("name")));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static boolean isNotNull(Action type) {
-    return Stream.of("nullable", "containsNull", "valueContainsNull")
-        .anyMatch(name -> type.has(name) && !type.isTrue(name));
   }
 
   /** The oldest protocol for a new table, so that most programs read it. */

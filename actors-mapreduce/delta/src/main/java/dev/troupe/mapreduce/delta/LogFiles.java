@@ -95,6 +95,11 @@ record LogFiles(LogSource source, String table) {
 
   /** Gives each action with its kind, such as {@code add}, in the order of the files. */
   CompletionStage<Void> read(List<Entry> files, BiConsumer<String, Action> actions) {
+    return readEach(files, (file, bytes) -> parse(file.path(), bytes, actions));
+  }
+
+  /** Gives each file's bytes, in their order. */
+  CompletionStage<Void> readEach(List<Entry> files, BiConsumer<Entry, byte[]> actions) {
     CompletionStage<Void> all = completedFuture(null);
     List<Entry> batch = new ArrayList<>();
     long bytes = 0;
@@ -115,14 +120,14 @@ record LogFiles(LogSource source, String table) {
   }
 
   private CompletionStage<Void> thenRead(
-      CompletionStage<Void> before, List<Entry> batch, BiConsumer<String, Action> actions) {
+      CompletionStage<Void> before, List<Entry> batch, BiConsumer<Entry, byte[]> actions) {
     return before.thenCompose(
         done -> {
           CompletionStage<Void> all = completedFuture(null);
           for (Entry file : batch) {
             all =
                 all.thenAcceptBoth(
-                    source.read(file), (unused, bytes) -> parse(file.path(), bytes, actions));
+                    source.read(file), (unused, bytes) -> actions.accept(file, bytes));
           }
           return all;
         });

@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.delta;
 
-import static java.time.temporal.ChronoUnit.MILLIS;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
@@ -20,20 +19,14 @@ import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.FolderColumns;
-import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 
 /**
  * A run's finished files, as the log will describe them. They have their partition columns too, so
@@ -43,22 +36,19 @@ import java.util.stream.Collectors;
  */
 record Parts(Optional<TableShape> shape, List<Part> all) {
 
-  /** As Spark's {@code delta.dataSkippingNumIndexedCols}. */
-  private static final int COLUMNS_WITH_STATISTICS = 32;
-
   /**
    * One file.
    *
    * @param path within the table
    * @param partition plain values by their columns
-   * @param withNulls the columns that lack a value in some row
    */
-  record Part(
-      String path,
-      long size,
-      Map<String, Object> partition,
-      String statistics,
-      Set<String> withNulls) {}
+  record Part(String path, long size, Map<String, Object> partition, FileStatistics statistics) {
+    /** Also true for a column that the file does not store. */
+    boolean lacksValueIn(String column) {
+      FileStatistics.OfColumn own = statistics.columns().get(column);
+      return own == null ? statistics.rows() > 0 : own.missing() > 0;
+    }
+  }
 
   static CompletionStage<Parts> in(LogSource source, String staged, TableWrite write) {
     AtomicReference<TableShape> shape = new AtomicReference<>();
@@ -127,7 +117,8 @@ record Parts(Optional<TableShape> shape, List<Part> all) {
       statistics = FileStatistics.of(end);
       shape =
           shapeOf(
-              new ParquetFormat().outline(end, end(file)).columns(), List.copyOf(folders.keySet()));
+              new ParquetFormat().outline(end, end(file)).declared(),
+              List.copyOf(folders.keySet()));
     } catch (IOException e) {
       throw noParquet(file, e);
     }
@@ -143,51 +134,6 @@ record Parts(Optional<TableShape> shape, List<Part> all) {
         partition.put(column.name(), Partitions.value(folders.get(column.name()), column));
       }
     }
-    return new Part(
-        path,
-        file.length(),
-        partition,
-        asJson(statistics, shape),
-        statistics.columns().keySet().stream()
-            .filter(name -> statistics.columns().get(name).missing() > 0)
-            .collect(Collectors.toSet()));
-  }
-
-  /** "Per-file Statistics". */
-  private static String asJson(FileStatistics file, TableShape shape) {
-    Map<String, Object> least = new LinkedHashMap<>();
-    Map<String, Object> greatest = new LinkedHashMap<>();
-    Map<String, Object> missing = new LinkedHashMap<>();
-    for (Column column : shape.columns()) {
-      FileStatistics.OfColumn own = file.columns().get(column.name());
-      if (own != null
-          && !shape.partitionedBy().contains(column.name())
-          && missing.size() < COLUMNS_WITH_STATISTICS) {
-        missing.put(column.name(), own.missing());
-        if (column.kind() != Column.Kind.BYTES && isExact(own.least()) && isExact(own.greatest())) {
-          least.put(column.name(), bound(own.least(), 0));
-          greatest.put(column.name(), bound(own.greatest(), 999_999));
-        }
-      }
-    }
-    return PlainText.json(
-        Action.of(
-                "numRecords", file.rows(),
-                "minValues", least,
-                "maxValues", greatest,
-                "nullCount", missing)
-            .fields());
-  }
-
-  /** Readers round decimals in JSON, and differ on local times and on far years. */
-  private static boolean isExact(Object bound) {
-    return (bound instanceof Instant || bound instanceof LocalDate)
-        ? bound.toString().matches("(19|[2-8]\\d)\\d\\d-.*")
-        : bound instanceof Integer || bound instanceof Long || bound instanceof String;
-  }
-
-  /** An instant is rounded outwards to the milliseconds that the log has. */
-  private static Object bound(Object value, int nanos) {
-    return value instanceof Instant time ? time.plusNanos(nanos).truncatedTo(MILLIS) : value;
+    return new Part(path, file.length(), partition, statistics);
   }
 }

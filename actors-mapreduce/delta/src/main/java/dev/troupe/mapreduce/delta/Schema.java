@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +38,13 @@ final class Schema {
   private static final int MOST_DIGITS = 38;
 
   /** The fields that hold a type. */
-  private static final List<String> INNER = List.of("type", "elementType", "keyType", "valueType");
+  static final List<String> INNER = List.of("type", "elementType", "keyType", "valueType");
+
+  /**
+   * Marks a column that has had no value, which no file stores, and which is a string until it gets
+   * one. Its value is the time of the newest file that was there before the column.
+   */
+  static final String UNTYPED = "troupe.untypedAfter";
 
   private Schema() {}
 
@@ -50,8 +55,16 @@ final class Schema {
   /** All are optional. Throws a {@link BadValue} for a type that no column has. */
   static List<Column> columns(Action struct) {
     return struct.objects("fields").stream()
-        .map(field -> column(field.text("name"), field, "type"))
+        .map(
+            field ->
+                isUntyped(field)
+                    ? Column.of(field.text("name"), Kind.UNKNOWN)
+                    : column(field.text("name"), field, "type"))
         .toList();
+  }
+
+  static boolean isUntyped(Action field) {
+    return field.object("metadata").has(UNTYPED);
   }
 
   /** The column whose type is this field of its owner. */
@@ -95,20 +108,24 @@ final class Schema {
 
   /** The schema of files that jobs write with these columns; all may be null, as in Spark. */
   static Action of(List<Column> columns) {
-    return Action.of(
-        "type",
-        "struct",
-        "fields",
+    return struct(
         columns.stream()
             .map(
                 column ->
-                    Action.of(
-                            "name", column.name(),
-                            "type", type(column),
-                            "nullable", true,
-                            "metadata", Map.of())
-                        .fields())
-            .toList());
+                    column.kind() == Kind.UNKNOWN
+                        ? field(column)
+                            .with("type", "string")
+                            .with("metadata", Map.of(UNTYPED, "0"))
+                        : field(column)));
+  }
+
+  static Action struct(Stream<Action> fields) {
+    return Action.of("type", "struct", "fields", fields.map(Action::fields).toList());
+  }
+
+  private static Action field(Column column) {
+    return Action.of(
+        "name", column.name(), "type", type(column), "nullable", true, "metadata", Map.of());
   }
 
   /** Times of day and wider decimals than Spark's are stored as text. */
@@ -120,7 +137,7 @@ final class Schema {
           column.precision() > MOST_DIGITS
               ? "string"
               : "decimal(" + column.precision() + "," + column.scale() + ")";
-      case RECORD -> of(column.children());
+      case RECORD -> struct(column.children().stream().map(Schema::field));
       case LIST ->
           Action.of("type", "array", "elementType", type(column.child(0)), "containsNull", true);
       case MAP ->
@@ -139,24 +156,6 @@ final class Schema {
               .findAny()
               .orElseThrow();
     };
-  }
-
-  /** A table's struct, array, map or field, with the fields that only the run's has at the end. */
-  static Action merged(Action table, Action run) {
-    Action merged = table;
-    for (String inner : INNER) {
-      if (table.fields().get(inner) instanceof Map && run.fields().get(inner) instanceof Map) {
-        merged = merged.with(inner, merged(table.object(inner), run.object(inner)).fields());
-      }
-    }
-    if (!table.has("fields")) {
-      return merged;
-    }
-    Map<String, Action> fields = new LinkedHashMap<>();
-    for (Action struct : List.of(table, run)) {
-      struct.objects("fields").forEach(one -> fields.merge(one.text("name"), one, Schema::merged));
-    }
-    return table.with("fields", fields.values().stream().map(Action::fields).toList());
   }
 
   /** This object and all structs, arrays, maps and fields within it. */

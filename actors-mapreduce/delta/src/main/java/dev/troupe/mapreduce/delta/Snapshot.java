@@ -58,10 +58,16 @@ final class Snapshot {
     tombstones.remove(key);
     Action needed =
         Action.of(
-            "path", file.text("path"),
-            "partitionValues", file.object("partitionValues"),
-            "size", file.number("size"),
-            "deletionVector", file.fields().get("deletionVector"));
+            "path",
+            file.text("path"),
+            "partitionValues",
+            file.object("partitionValues"),
+            "size",
+            file.number("size"),
+            "modificationTime",
+            SchemaRules.timeOf(file),
+            "deletionVector",
+            file.fields().get("deletionVector"));
     files.put(key, forWriter ? withoutParsed(file) : needed);
   }
 
@@ -145,7 +151,12 @@ final class Snapshot {
     return metadata.object("configuration");
   }
 
+  /** As the writers have to take it. */
   Action schema() {
+    return SchemaRules.typedBy(loggedSchema(), files());
+  }
+
+  Action loggedSchema() {
     return Schema.parse(metadata.text("schemaString"));
   }
 

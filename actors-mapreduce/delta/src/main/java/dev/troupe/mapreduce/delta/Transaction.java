@@ -12,6 +12,8 @@ import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
@@ -60,34 +62,47 @@ final class Transaction {
     return table.exists() ? table.metadata().text("id") : "";
   }
 
-  /** False if other writers were first each time. */
-  CompletionStage<Boolean> commit() {
+  /** Its notes; empty if other writers were first each time. */
+  CompletionStage<Optional<Map<String, Long>>> commit() {
     return log.listIfThere()
         .thenCompose(log::newest)
         .thenCompose(table -> tries(table, MOST_TRIES));
   }
 
-  private CompletionStage<Boolean> tries(Snapshot table, int left) {
+  private CompletionStage<Optional<Map<String, Long>>> tries(Snapshot table, int left) {
     return left == 0
-        ? completedFuture(false)
+        ? completedFuture(Optional.empty())
         : log.listIfThere()
             .thenCompose(
                 listing ->
                     listing.latest() < table.version()
-                        ? completedFuture(false)
-                        : log.advance(table, listing).thenCompose(now -> once(now, listing, left)));
+                        ? completedFuture(Optional.empty())
+                        : log.advance(table, listing)
+                            .thenCompose(now -> unlessRepeat(now, listing, left)));
   }
 
-  private CompletionStage<Boolean> once(Snapshot table, LogSegment.Listing listing, int left) {
+  private CompletionStage<Optional<Map<String, Long>>> unlessRepeat(
+      Snapshot table, LogSegment.Listing listing, int left) {
+    return write.key().isEmpty()
+        ? once(table, listing, left)
+        : RunHistory.find(log, listing, table, write)
+            .thenCompose(
+                run ->
+                    run.isRepeatedBy(write)
+                        ? completedFuture(Optional.of(Map.of()))
+                        : once(table, listing, left));
+  }
+
+  private CompletionStage<Optional<Map<String, Long>>> once(
+      Snapshot table, LogSegment.Listing listing, int left) {
     CommitRules rules = new CommitRules(table, write);
-    if (rules.isRepeat()) {
-      return completedFuture(true);
-    } else if (table.version() < checked || !(tableId.isEmpty() || tableId.equals(idOf(table)))) {
+    if (table.version() < checked || !(tableId.isEmpty() || tableId.equals(idOf(table)))) {
       throw new InvalidJobException(
           write.table() + " was deleted or made anew since this run began; run it again");
     }
     long millis = System.currentTimeMillis();
     List<Action> entry = rules.entry(parts, millis);
+    Map<String, Long> notes = rules.notes(parts);
     return checkConflicts(rules, listing)
         .thenCompose(none -> Unconfirmed.checkFirst(files, write))
         .thenCompose(first -> stage(table.version() + 1, entry))
@@ -96,7 +111,7 @@ final class Transaction {
         .thenCompose(
             outcome ->
                 outcome == FolderMerge.Outcome.MERGED
-                    ? checkpointIfDue(table, listing, millis).thenApply(done -> true)
+                    ? checkpointIfDue(table, listing, millis).thenApply(done -> Optional.of(notes))
                     : tries(table, left - 1));
   }
 

@@ -136,7 +136,8 @@ class RandomLogsTest {
       List<Column> columns = columns(3, random);
       Snapshot table = replayed(firstEntry(columns, ""));
       assertThat(table.shape().columns()).isEqualTo(columns);
-      assertThat(Schema.merged(table.schema(), Schema.of(columns))).isEqualTo(table.schema());
+      assertThat(SchemaRules.merged(table.schema(), Schema.of(columns), false))
+          .isEqualTo(table.schema());
     }
   }
 
@@ -155,7 +156,8 @@ class RandomLogsTest {
       Map<String, Object> named = new HashMap<>();
       for (Column column : SCALARS) {
         row.put(column.name(), random.nextInt(9) == 0 ? null : value(column.kind(), random));
-        String name = FolderColumns.nameForUrls(column.name(), row.get(column.name()));
+        String name =
+            FolderColumns.nameForUrls(column.name(), row.get(column.name()), seed % 2 == 0);
         assertThat(name).matches("[\\w.~%=-]+");
         named.put(
             column.name(),

@@ -259,10 +259,11 @@ class WriteModesTest {
     convert("/small", "/small", ALL);
 
     assertThat(paths("/small")).hasSize(2).allMatch(path -> path.startsWith("/small/day="));
-    assertThat(await(files.names("/small/.troupe-keys"))).hasSize(1);
+    assertThat(run(COPY, first, "/small", APPEND, BY_DAY, "job.key=first").error()).isEmpty();
     assertThat(rows("/small")).containsExactly("1,a,1", "1,b,3", "2,a,2", "2,b,4");
     run(COPY, first, "/small", ALL);
-    assertThat(await(files.names("/small/.troupe-keys"))).isEmpty();
+    assertThatThrownBy(() -> run(COPY, first, "/small", APPEND, BY_DAY, "job.key=first"))
+        .hasMessageContaining("may since have been replaced");
   }
 
   @Test
@@ -270,13 +271,12 @@ class WriteModesTest {
     String day = input(HEADER + "1,a,1\n");
     String mark = Unconfirmed.PARAMETER + "=x";
     run(COPY, day, "/deep", APPEND, BY_DAY, mark);
-    run(COPY, day, "/deep/day=1", APPEND, mark, "job.key=late");
+    run(COPY, day, "/deep/day=1", APPEND, "job.key=late");
     for (String mode : List.of(DAYS, ALL)) {
       convert("/deep", "/deep", mode);
       assertThat(run(COPY, day, "/deep", APPEND, BY_DAY, mark).counters())
           .containsKey(TableCommit.REPEATED);
-      assertThat(await(files.names("/deep/day=1")))
-          .contains(".troupe-keys", ".troupe-unconfirmed-x");
+      run(COPY, day, "/deep/day=1", APPEND, "job.key=late");
     }
     assertThat(rows("/deep")).containsExactly("1,a,1", "1,a,1");
   }

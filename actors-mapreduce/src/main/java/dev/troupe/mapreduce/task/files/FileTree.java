@@ -22,9 +22,14 @@ public interface FileTree {
    *
    * @param chunkBytes length of a file's chunks, but for the last
    * @param fileId tells it from later files of the same path; 0 if the file system has none
+   * @param modifiedMillis likewise 0 if it is not known
    */
   @InternalApi
-  record Entry(String path, Kind kind, long length, long chunkBytes, long fileId) {
+  record Entry(
+      String path, Kind kind, long length, long chunkBytes, long fileId, long modifiedMillis) {
+    public Entry(String path, Kind kind, long length, long chunkBytes, long fileId) {
+      this(path, kind, length, chunkBytes, fileId, 0);
+    }
 
     public Entry(String path, Kind kind, long length, long chunkBytes) {
       this(path, kind, length, chunkBytes, 0);

@@ -188,7 +188,10 @@ public final class FileWalk {
   }
 
   private List<Entry> visible(List<Entry> entries) {
-    entries.stream().filter(this::isHidden).forEach(e -> hidden.add(e.path()));
+    // Troupe's own records in a table are no news.
+    entries.stream()
+        .filter(entry -> isHidden(entry) && !entry.name().startsWith(".troupe-"))
+        .forEach(e -> hidden.add(e.path()));
     return entries.stream().filter(entry -> !isHidden(entry)).toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.input;
 
+import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.task.table.ColumnWarning;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +90,7 @@ public final class InputWarnings {
     counters.keySet().stream()
         .filter(name -> name.startsWith(OF_PIPELINE))
         .forEach(name -> warnings.add(name.substring(OF_PIPELINE.length())));
+    counters.keySet().stream().filter(CommitNotes::isChange).forEach(warnings::add);
     return warnings;
   }
 }

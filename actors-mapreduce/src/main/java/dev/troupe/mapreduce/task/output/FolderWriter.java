@@ -55,6 +55,7 @@ public final class FolderWriter implements RowWriter {
 
   private final List<Column> columns;
   private final boolean delta;
+  private final boolean isoTimes;
   private final int[] inFolders;
   private final int[] inFiles;
   private final List<PlainCodec> codecs;
@@ -76,6 +77,7 @@ public final class FolderWriter implements RowWriter {
     inFolders = by.stream().mapToInt(ColumnNames.of(columns)::indexOf).toArray();
     // The commit takes the types of Delta Lake's partitions from the files.
     delta = OutputKinds.isDelta(job.parameters());
+    isoTimes = job.parameters().containsKey(FolderColumns.ISO_TIMES);
     inFiles =
         IntStream.range(0, columns.size())
             .filter(i -> delta || !by.contains(columns.get(i).name()))
@@ -123,7 +125,7 @@ public final class FolderWriter implements RowWriter {
         .mapToObj(
             i ->
                 delta
-                    ? FolderColumns.nameForUrls(columns.get(i).name(), row[i])
+                    ? FolderColumns.nameForUrls(columns.get(i).name(), row[i], isoTimes)
                     : FolderColumns.name(columns.get(i).name(), row[i]))
         .collect(Collectors.joining("/"))
         .getBytes(UTF_8);

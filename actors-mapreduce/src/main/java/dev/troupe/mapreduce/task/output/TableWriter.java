@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.FoundColumns;
 import dev.troupe.mapreduce.task.table.OutputColumns;
 import dev.troupe.mapreduce.task.table.OutputFolderColumns;
 import dev.troupe.mapreduce.task.table.ParquetValues;
@@ -21,7 +22,9 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -32,6 +35,10 @@ import org.apache.pekko.annotation.InternalApi;
 public final class TableWriter implements PairWriter<Object, Object> {
   private final JobSpec job;
   private final OutputColumns columns;
+
+  /** The folders' columns whose types the files note. */
+  private final List<String> typedFolders;
+
   private final RowWriter rows;
   private final boolean truncates;
   private long length;
@@ -49,6 +56,10 @@ public final class TableWriter implements PairWriter<Object, Object> {
     this.job = job;
     this.columns = columns;
     truncates = ParquetValues.truncates(new Parameters(job.parameters()));
+    typedFolders = new ArrayList<>(TableParameters.folders(job));
+    if (OutputColumns.areFoundLater(job)) {
+      typedFolders.removeAll(FoundColumns.of(new Parameters(job.parameters())).untypedFolders());
+    }
     try {
       rows =
           TableParameters.folders(job).isEmpty()
@@ -63,16 +74,37 @@ public final class TableWriter implements PairWriter<Object, Object> {
     OutputKind kind = OutputKinds.table(job).orElseThrow();
     if (kind == OutputKind.PARQUET) {
       OutputFolderColumns ofFolder = new OutputFolderColumns(job, inFile);
-      return ofFolder.isEmpty() || OutputKinds.isDelta(job.parameters())
-          ? parquet(target, inFile)
-          : new OutputFolderWriter(ofFolder, inFile, target, this::parquet);
+      if (ofFolder.isEmpty() || OutputKinds.isDelta(job.parameters())) {
+        return parquet(target, inFile);
+      }
+      int[] kept = IntStream.range(0, inFile.size()).filter(i -> !ofFolder.has(i)).toArray();
+      return new ProjectingWriter(
+          kept,
+          ofFolder::check,
+          parquet(target, IntStream.of(kept).mapToObj(inFile::get).toList()));
     }
     return new TextRowWriter(
         kind, ColumnNames.of(inFile), new Counted(OutputPacking.of(job).around(target.open())));
   }
 
   private RowWriter parquet(Target target, List<Column> inFile) throws IOException {
-    return BinaryFormat.named(BinaryFormat.PARQUET).writer(job, inFile, new Counted(target.open()));
+    List<String> names = ColumnNames.of(inFile);
+    List<Column> declared =
+        columns.columns().stream()
+            .filter(column -> names.contains(column.name()) || typedFolders.contains(column.name()))
+            .toList();
+    int[] typed =
+        IntStream.range(0, inFile.size())
+            .filter(i -> inFile.get(i).kind() != Column.Kind.UNKNOWN)
+            .toArray();
+    RowWriter out =
+        BinaryFormat.named(BinaryFormat.PARQUET)
+            .writer(
+                job,
+                IntStream.of(typed).mapToObj(inFile::get).toList(),
+                declared,
+                new Counted(target.open()));
+    return typed.length == inFile.size() ? out : new ProjectingWriter(typed, row -> {}, out);
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.table.AnyRow;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.Conversion;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.Scalars;
@@ -13,7 +14,9 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Gives all columns of a file and its folders, as an {@link AnyRow} or as JSON. */
@@ -40,15 +43,38 @@ final class AnyRowReader extends RowReader {
         throw new BadValue("two columns have this name").in(column.name());
       }
     }
+    Map<String, Column> noted = new LinkedHashMap<>();
+    rows.declared().forEach(column -> noted.put(column.name(), column));
+    columns.replaceAll(column -> noted.getOrDefault(column.name(), column));
     folders.forEach(
         (name, value) -> {
           if (names.stream().noneMatch(name::equalsIgnoreCase)) {
-            columns.add(Column.of(name, Column.Kind.UNKNOWN));
+            columns.add(ofFolder(name, value, noted.remove(name)));
             sources.add(ofFolders);
             values.add(value);
           }
         });
+    for (Column column : noted.values()) {
+      if (column.isUntyped() && !names.contains(column.name())) {
+        columns.add(column);
+        sources.add(ofFile);
+        values.add(null);
+      }
+    }
     template = new AnyRow(columns, sources, values.toArray());
+  }
+
+  /** The noted type, if any, holds unless the file was moved to a folder that does not fit it. */
+  private Column ofFolder(String name, String value, Column noted) {
+    try {
+      if (noted != null && !noted.isUntyped()) {
+        var unused = new Conversion(ofFolders, Conversion.Aim.FOUND).field(value, noted);
+        return noted;
+      }
+    } catch (BadValue moved) {
+      // Its value tells the type then.
+    }
+    return Column.of(name, Column.Kind.UNKNOWN);
   }
 
   @Override

@@ -35,7 +35,7 @@ public final class BadValue extends IllegalArgumentException {
     return new BadValue(column, problem + advice);
   }
 
-  static String shortened(String text, int most) {
+  public static String shortened(String text, int most) {
     String shown =
         text.length() > most ? text.substring(0, text.offsetByCodePoints(most, -1)) + "..." : text;
     return shown.replaceAll("[\\p{Cc}\\p{Cs}]", " ");

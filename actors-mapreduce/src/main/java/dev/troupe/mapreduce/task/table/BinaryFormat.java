@@ -50,9 +50,20 @@ public interface BinaryFormat {
   /** Takes a split without rows, and what that needs. It may throw any exception for a bad file. */
   Outline outline(RandomInput file, Split split) throws IOException;
 
-  /** A writer that compresses as the job asks, and closes the stream. */
-  default RowWriter writer(JobSpec job, List<Column> columns, OutputStream out) throws IOException {
+  /**
+   * A writer that compresses as the job asks, and closes the stream.
+   *
+   * @param declared see {@link Outline#declared}
+   */
+  default RowWriter writer(
+      JobSpec job, List<Column> columns, List<Column> declared, OutputStream out)
+      throws IOException {
     throw new InvalidJobException("jobs do not write " + name());
+  }
+
+  /** For a file that stores all its columns. */
+  default RowWriter writer(JobSpec job, List<Column> columns, OutputStream out) throws IOException {
+    return writer(job, columns, columns, out);
   }
 
   /** The name of the format that a file with these first bytes has. */

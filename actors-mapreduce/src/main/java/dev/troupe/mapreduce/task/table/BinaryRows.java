@@ -79,6 +79,11 @@ public final class BinaryRows implements Rows {
   }
 
   @Override
+  public List<Column> declared() {
+    return rows.declared();
+  }
+
+  @Override
   public Long key() {
     return rows.key();
   }

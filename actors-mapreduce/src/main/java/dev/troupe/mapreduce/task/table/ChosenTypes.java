@@ -80,6 +80,13 @@ final class ChosenTypes {
             name -> ColumnNames.find(List.of(column), name) == 0 || name.startsWith(column + "."));
   }
 
+  boolean isString(String column) {
+    return named.values().stream()
+        .anyMatch(
+            type ->
+                type.kind() == Kind.STRING && ColumnNames.find(List.of(column), type.name()) == 0);
+  }
+
   /** Throws an {@link InvalidJobException} if the row lacks a column that is named. */
   Column applyTo(Column row) {
     Column result = row;
@@ -126,7 +133,9 @@ final class ChosenTypes {
    * @param whole whether it also gets the other's order, and the columns that it lacks
    */
   static Column like(Column found, Column other, boolean whole) {
-    if (found.kind() != other.kind() || found.children().isEmpty()) {
+    if (other.isUntyped() && !found.isUntyped()) {
+      return other.isPlaceholder() ? Column.of(found.name(), Kind.STRING) : found;
+    } else if (found.kind() != other.kind() || found.children().isEmpty()) {
       return other.with(found.name(), true);
     } else if (found.kind() != Kind.RECORD) {
       List<Column> parts = new ArrayList<>();

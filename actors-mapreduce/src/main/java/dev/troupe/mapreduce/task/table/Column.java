@@ -17,7 +17,8 @@ import org.apache.pekko.annotation.InternalApi;
  * A column's name and type.
  *
  * @param children the fields of a record, the element of a list, or the key and value of a map
- * @param precision of a decimal, like {@code scale}
+ * @param precision of a decimal, like {@code scale}; of an int that {@link Constraints} narrow, its
+ *     bits
  * @param declared the user's record or enum; else null
  */
 @InternalApi
@@ -34,6 +35,8 @@ public record Column(
 
   /** Of a decimal whose digits nobody has named, as in Spark. */
   static final int USUAL_SCALE = 18;
+
+  private static final int PLACEHOLDER = -1;
 
   /** The types, each with the class of its plain values. Numbers stand from narrow to wide. */
   @InternalApi
@@ -87,8 +90,26 @@ public record Column(
     return new Column(name, kind, true, children, 0, 0, null);
   }
 
+  static Column row(List<Column> fields) {
+    return of("row", Kind.RECORD, fields);
+  }
+
   public static Column decimal(String name, int precision, int scale) {
     return new Column(name, Kind.DECIMAL, true, List.of(), precision, scale, null);
+  }
+
+  /** A column that has never had a value, and is stored as strings for lack of a type. */
+  public static Column placeholder(String name) {
+    return new Column(name, Kind.STRING, true, List.of(), PLACEHOLDER, 0, null);
+  }
+
+  public boolean isPlaceholder() {
+    return precision == PLACEHOLDER;
+  }
+
+  /** Whether no value has given it a type. */
+  public boolean isUntyped() {
+    return kind == Kind.UNKNOWN || isPlaceholder();
   }
 
   public Column with(String otherName, boolean isOptional) {

@@ -9,13 +9,13 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.ChainRun;
@@ -28,14 +28,15 @@ import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
-import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.FileColumns.Source;
-import java.io.IOException;
-import java.nio.file.Files;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -57,11 +58,11 @@ public final class Convert implements Chain {
   /** The file whose types the output gets. */
   private static final String MODEL = "job.convert.model";
 
-  /** Set if the output stores its types. */
-  private static final String STORES_TYPES = "job.convert.stores-types";
+  /** The output's kind, for the jobs that find its columns. */
+  static final String KIND = "job.convert.kind";
 
-  private static final String COLUMNS = "table-columns";
-  private static final String MODEL_COLUMNS = "model-columns";
+  /** Counted if the input cannot fill the output's folders. */
+  private static final String LACKS_FOLDERS = "lacks the columns of the folders";
 
   @Override
   public Steps.Step run(Steps steps) throws InterruptedException {
@@ -94,26 +95,44 @@ public final class Convert implements Chain {
     newest
         .<Iterable<String>>map(file -> FolderColumns.of(file.substring(output.length())).keySet())
         .or(() -> logged.map(TableShape::partitionedBy))
-        .filter(by -> keepsFolders(chain, mode))
+        .filter(
+            by ->
+                mode != WriteMode.FAIL
+                    && !chain.parameters().asMap().containsKey(TableParameters.FOLDERS))
         .ifPresent(by -> copying.put(TableParameters.FOLDERS, String.join(",", by)));
-    if (mode != WriteMode.FAIL && TableWrite.isAmong(chain.backend().output(), steps.inputs())) {
+    boolean rewrites = mode != WriteMode.FAIL && TableWrite.isAmong(output, steps.inputs());
+    if (rewrites) {
       copying.put(SplitPlan.BY_FOLDER, "true");
     }
-    chain.willWrite(writer(chain, copying));
-    Optional<String> stays = logged.map(table -> output).or(() -> newest);
+    JobSpec writer = writer(chain, copying);
+    chain.willWrite(writer);
+    Optional<String> stays =
+        logged.map(table -> output).or(() -> newest).filter(table -> kind == OutputKind.PARQUET);
+    boolean refreshes =
+        mode == WriteMode.REPLACE_ALL
+            && !rewrites
+            && !chain.parameters().asMap().containsKey(LIKE)
+            && stays.filter(table -> delta || table.endsWith(".parquet")).isPresent();
     String like =
-        chain
-            .parameters()
-            .get(LIKE, mode.keepsRows() && kind == OutputKind.PARQUET ? stays.orElse("") : "");
+        chain.parameters().get(LIKE, mode.keepsRows() || refreshes ? stays.orElse("") : "");
     if (!like.isEmpty()) {
       finding.put(LIKE, like);
     }
     takeTypes(chain, kind, like, finding).ifPresent(model -> copying.put(MODEL, model));
-    if (kind == OutputKind.PARQUET) {
-      finding.put(STORES_TYPES, "true");
-    }
+    finding.put(KIND, kind.name());
+    finding.put(ConvertRules.FOLDERS, String.join(",", TableParameters.folders(writer)));
+    Map.of(
+            ConvertRules.STORES_TYPES, kind == OutputKind.PARQUET,
+            ConvertRules.LOGGED, delta,
+            ConvertRules.JOINS, newest.isPresent(),
+            ConvertRules.REWRITES, rewrites,
+            ConvertRules.REFRESHES, refreshes)
+        .forEach((name, set) -> finding.compute(name, (same, before) -> set ? "true" : null));
     Steps.Step columns = steps.run(new FindColumns(), steps.inputs(), finding);
-    copying.put(SideFiles.PREFIX + COLUMNS, result(columns));
+    if (mode == WriteMode.REPLACE_ALL && columns.counters().containsKey(LACKS_FOLDERS)) {
+      copying.remove(TableParameters.FOLDERS);
+    }
+    copying.put(SideFiles.PREFIX + FoundColumns.OF_OUTPUT, result(columns));
     return steps.run(new Copy(), steps.inputs(), copying);
   }
 
@@ -122,12 +141,6 @@ public final class Convert implements Chain {
     all.putAll(own);
     return JobBuilder.describe(
         new Copy(), chain.inputs(), chain.backend().output(), all, Optional.empty());
-  }
-
-  /** A table that stays, or is merely rewritten, keeps its folders unless the user names others. */
-  private static boolean keepsFolders(ChainRun chain, WriteMode mode) {
-    return !chain.parameters().asMap().containsKey(TableParameters.FOLDERS)
-        && (mode.keepsRows() || TableWrite.isAmong(chain.backend().output(), chain.inputs()));
   }
 
   /**
@@ -155,14 +168,14 @@ public final class Convert implements Chain {
             : chain.backend().loggedTable(table);
     if (logged.isPresent()) {
       byte[] types = ColumnLists.text(logged.get().columns()).getBytes(UTF_8);
-      finding.put(SideFiles.PREFIX + MODEL_COLUMNS, chain.save(types));
+      finding.put(SideFiles.PREFIX + FoundColumns.OF_MODEL, chain.save(types));
       return Optional.of(table);
     } else if (!like.isEmpty()) {
       model = Optional.of(lastFile(chain, like));
     }
     if (model.isPresent()) {
       Steps.Step types = chain.run(new DeclaredColumns(), List.of(model.get()), finding);
-      finding.put(SideFiles.PREFIX + MODEL_COLUMNS, result(types));
+      finding.put(SideFiles.PREFIX + FoundColumns.OF_MODEL, result(types));
     }
     return model;
   }
@@ -173,7 +186,9 @@ public final class Convert implements Chain {
     if (files.isEmpty()) {
       throw new InvalidJobException(like + " has no file whose types could be taken");
     }
-    return files.get(files.size() - 1);
+    return Collections.max(
+        files.stream().sorted(Comparator.reverseOrder()).toList(),
+        Comparator.comparingInt(PartNames::width));
   }
 
   /** Where the job's files will be in the end. */
@@ -181,6 +196,16 @@ public final class Convert implements Chain {
     return job.parameters()
         .getOrDefault(
             OUTPUT_FOLDER, job.parameters().getOrDefault(PipelineStage.OUTPUT, job.outputFolder()));
+  }
+
+  /** Whether the user has made this column a string. */
+  public static boolean namesString(Map<String, String> parameters, String column) {
+    return new ChosenTypes(new Parameters(parameters)).isString(column);
+  }
+
+  /** Whether the user has named the type of this column, or of a field in it. */
+  public static boolean namesType(Map<String, String> parameters, String column) {
+    return new ChosenTypes(new Parameters(parameters)).covers(column);
   }
 
   /** Whether the job writes types that no other table has given. */
@@ -198,19 +223,7 @@ public final class Convert implements Chain {
 
   /** The columns that the first job has found. */
   static List<Column> columns(Parameters parameters) {
-    return row(parameters, COLUMNS).children();
-  }
-
-  private static Column row(Parameters parameters, String sideFile) {
-    try {
-      return Column.parse(JsonValue.parse(Files.readString(SideFiles.find(parameters, sideFile))));
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
-  }
-
-  private static boolean hasModel(Parameters parameters) {
-    return parameters.asMap().containsKey(SideFiles.PREFIX + MODEL_COLUMNS);
+    return FoundColumns.of(parameters).row().children();
   }
 
   /** Emits each file's columns. */
@@ -218,11 +231,22 @@ public final class Convert implements Chain {
     private Column found = TypeInference.NO_COLUMNS;
     private Source source = Source.HEADER;
     private final OddValues odd = new OddValues();
+    private final Set<String> notedFolders = new TreeSet<>();
+    private final Set<String> folderTexts = new TreeSet<>();
+    private Misfits misfits;
 
     @Override
     public void define(JobBuilder job) {
-      boolean chooses = hasModel(job.parameters()) || !new ChosenTypes(job.parameters()).isEmpty();
+      boolean chooses =
+          FoundColumns.hasModel(job.parameters()) || !new ChosenTypes(job.parameters()).isEmpty();
       findColumns(job).name("columns").reducer(chooses ? ChooseColumns.class : MergeColumns.class);
+    }
+
+    @Override
+    public void begin(Context<Nothing, String> context) {
+      if (context.parameters().asMap().containsKey(ConvertRules.REFRESHES)) {
+        misfits = new Misfits(FoundColumns.model(context.parameters()));
+      }
     }
 
     @Override
@@ -230,6 +254,15 @@ public final class Convert implements Chain {
       Column type = row.type();
       found = TypeInference.merge(found, type);
       odd.add(row, type);
+      if (misfits != null) {
+        misfits.add(row, type);
+      }
+      for (int i = 0; i < row.values().length; i++) {
+        Column column = row.columns().get(i);
+        if (row.sources().get(i).syntax == Rows.Syntax.FOLDER) {
+          (column.isUntyped() ? folderTexts : notedFolders).add(column.name());
+        }
+      }
       if (position != Rows.HEADER_ALONE && !row.sources().isEmpty()) {
         source =
             switch (row.sources().get(0).syntax) {
@@ -244,7 +277,15 @@ public final class Convert implements Chain {
     public void end(Context<Nothing, String> context) {
       context.emit(
           Nothing.NOTHING,
-          new FileColumns(found, context.file(), source, odd.found(), odd.longFractions())
+          new FileColumns(
+                  found,
+                  context.file(),
+                  source,
+                  odd.found(),
+                  odd.longFractions(),
+                  List.copyOf(notedFolders),
+                  List.copyOf(folderTexts),
+                  misfits == null ? List.of() : misfits.found())
               .toJson());
     }
   }
@@ -263,8 +304,12 @@ public final class Convert implements Chain {
         throw new InvalidJobException(
             file.path() + " has no types to take; only Parquet and Avro store them");
       }
+      List<Column> folders =
+          file.row().children().stream()
+              .filter(one -> file.notedFolders().contains(one.name()))
+              .toList();
       context.emit(
-          PlainText.json(Column.of("row", Kind.RECORD, file.own()).toPlain()), Nothing.NOTHING);
+          new FoundColumns(Column.row(file.own()), Column.row(folders)).toJson(), Nothing.NOTHING);
     }
   }
 
@@ -285,18 +330,18 @@ public final class Convert implements Chain {
     @Override
     public void end(Context<String, Nothing> context) {
       Parameters parameters = context.parameters();
-      Column model =
-          hasModel(parameters) ? row(parameters, MODEL_COLUMNS) : TypeInference.NO_COLUMNS;
-      ChosenTypes chosen = new ChosenTypes(parameters);
-      Column row = ChosenTypes.like(found.row(), model, parameters.asMap().containsKey(LIKE));
-      if (row.children().isEmpty()) {
-        throw new InvalidJobException("the input has no header and no row, so it has no columns");
-      }
+      ConvertRules rules = new ConvertRules(parameters, found, FoundColumns.model(parameters));
+      FoundColumns columns = rules.columns();
       found
-          .warnings(model, chosen, parameters.asMap().containsKey(STORES_TYPES))
+          .warnings(
+              rules.given(rules.model().row()),
+              new ChosenTypes(parameters),
+              parameters.asMap().containsKey(ConvertRules.STORES_TYPES))
           .forEach(counter -> context.count(counter, 1));
-      context.emit(
-          PlainText.json(TypeInference.settled(chosen.applyTo(row)).toPlain()), Nothing.NOTHING);
+      if (!TableParameters.fillFolders(columns.row().children(), rules.folders())) {
+        context.count(LACKS_FOLDERS, 1);
+      }
+      context.emit(columns.toJson(), Nothing.NOTHING);
     }
   }
 
@@ -308,6 +353,7 @@ public final class Convert implements Chain {
     private final Map<String, Integer> places = new HashMap<>();
     private List<Column> columns;
     private List<Conversion.Aim> aims;
+    private List<String> untypedFolders;
 
     @Override
     public void define(JobBuilder job) {
@@ -316,7 +362,10 @@ public final class Convert implements Chain {
 
     @Override
     public void begin(Context<Object[], Nothing> context) {
-      columns = columns(context.parameters());
+      FoundColumns found = FoundColumns.of(context.parameters());
+      columns = found.row().children();
+      untypedFolders =
+          ConvertRules.namesFormats(context.parameters()) ? List.of() : found.untypedFolders();
       columns.forEach(column -> places.put(column.name(), places.size()));
       ChosenTypes chosen = new ChosenTypes(context.parameters());
       aims =
@@ -340,8 +389,24 @@ public final class Convert implements Chain {
         } catch (BadValue e) {
           throw misfit(e.followedBy(advice(context.parameters(), aims.get(place))), context);
         }
+        if (values[place] instanceof Number number
+            && row.values()[i] instanceof String text
+            && untypedFolders.contains(columns.get(place).name())) {
+          checkSpelling(columns.get(place).name(), text, number);
+        }
       }
       context.emit(values, Nothing.NOTHING);
+    }
+
+    /** The table may hold 1.1 and 1.10 as two strings. */
+    private static void checkSpelling(String column, String text, Number number) {
+      String folder = FolderColumns.name(column, number);
+      if (!folder.equals(FolderColumns.name(column, Scalars.trimmed(text)))) {
+        throw new InvalidJobException(
+            ("'%s' would go to the folder %s, but the table does not say whether %s is a number or a string;"
+                    + " name its type, as with --type %<s=string or --type %<s=decimal")
+                .formatted(text, folder, column));
+      }
     }
 
     /** Only a mapper's own exception can be skipped, but that costs attempts and shows a trace. */

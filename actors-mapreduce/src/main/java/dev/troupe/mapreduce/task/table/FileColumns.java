@@ -12,9 +12,19 @@ import java.util.TreeMap;
  *
  * @param row a record of the file's columns, and of its folders'
  * @param odd see {@link OddValues}, like {@code longFractions}
+ * @param notedFolders the columns of its folders whose types the file notes
+ * @param folderTexts the other columns that only its folders give it
+ * @param misfits the columns with a value that the type of the replaced table does not hold
  */
 record FileColumns(
-    Column row, String path, Source source, Map<String, String> odd, List<String> longFractions) {
+    Column row,
+    String path,
+    Source source,
+    Map<String, String> odd,
+    List<String> longFractions,
+    List<String> notedFolders,
+    List<String> folderTexts,
+    List<String> misfits) {
 
   /** Where the types come from. */
   enum Source {
@@ -30,14 +40,23 @@ record FileColumns(
   /** The row comes first, so that a worker of 60466c04 reads it as a {@link Column}. */
   String toJson() {
     List<Object> plain = new ArrayList<>(row.toPlain());
-    plain.addAll(List.of(path, source.name(), odd, longFractions));
+    plain.addAll(
+        List.of(path, source.name(), odd, longFractions, notedFolders, folderTexts, misfits));
     return PlainText.json(plain);
   }
 
   static FileColumns parse(String text) {
     JsonValue json = JsonValue.parse(text);
     if (json.get(PATH_AT).isNull()) {
-      return new FileColumns(Column.parse(json), "", Source.DECLARED, Map.of(), List.of());
+      return new FileColumns(
+          Column.parse(json),
+          "",
+          Source.DECLARED,
+          Map.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of());
     }
     Map<String, String> odd = new TreeMap<>();
     json.get(PATH_AT + 2).asMap().forEach((name, value) -> odd.put(name, value.asString()));
@@ -46,7 +65,14 @@ record FileColumns(
         json.get(PATH_AT).asString(),
         Source.valueOf(json.get(PATH_AT + 1).asString()),
         odd,
-        json.get(PATH_AT + 3).asList().stream().map(JsonValue::asString).toList());
+        names(json.get(PATH_AT + 3)),
+        names(json.get(PATH_AT + 4)),
+        names(json.get(PATH_AT + 5)),
+        names(json.get(PATH_AT + 6)));
+  }
+
+  private static List<String> names(JsonValue list) {
+    return list.isNull() ? List.of() : list.asList().stream().map(JsonValue::asString).toList();
   }
 
   /** Those that do not stand in the names of its folders. */

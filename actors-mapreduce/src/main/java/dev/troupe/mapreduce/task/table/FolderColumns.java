@@ -3,9 +3,15 @@ package dev.troupe.mapreduce.task.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.TemporalAccessor;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +22,12 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public final class FolderColumns {
+  /** A job with this parameter writes to a table of Delta Lake whose folders have ISO 8601. */
+  public static final String ISO_TIMES = "job.output.iso-folders";
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
   private static final String MISSING = "__HIVE_DEFAULT_PARTITION__";
   private static final Pattern ESCAPED = Pattern.compile("(?:%\\p{XDigit}{2})++");
 
@@ -58,9 +70,14 @@ public final class FolderColumns {
     return name(column, value, SPECIAL);
   }
 
-  /** As deltalake spells it. polars finds no other name of a table's file through S3. */
-  public static String nameForUrls(String column, Object value) {
-    return name(column, value, SPECIAL_IN_URLS);
+  /**
+   * As deltalake spells it. polars finds no other name of a table's file through S3, and takes the
+   * form of all times from one folder.
+   */
+  public static String nameForUrls(String column, Object value, boolean isoTimes) {
+    boolean time = value instanceof Instant || value instanceof LocalDateTime;
+    return name(
+        column, time && !isoTimes ? TIME.format((TemporalAccessor) value) : value, SPECIAL_IN_URLS);
   }
 
   private static String name(String column, Object value, Pattern special) {

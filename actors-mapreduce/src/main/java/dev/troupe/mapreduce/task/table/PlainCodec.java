@@ -22,7 +22,10 @@ public final class PlainCodec {
   public PlainCodec(Column column) {
     this.column = column;
     children = column.children().stream().map(PlainCodec::new).toList();
-    scalar = column.kind().plain.isInterface() ? null : Codecs.of(column.kind().plain);
+    scalar =
+        column.kind().plain.isInterface() || column.kind() == Column.Kind.UNKNOWN
+            ? null
+            : Codecs.of(column.kind().plain);
   }
 
   public void write(Object value, ByteSink out) {

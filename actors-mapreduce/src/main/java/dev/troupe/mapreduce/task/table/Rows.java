@@ -62,6 +62,11 @@ public interface Rows extends AutoCloseable {
    */
   List<Column> columns();
 
+  /** See {@link Outline#declared}. */
+  default List<Column> declared() {
+    return columns();
+  }
+
   /** Whether the column has one value in all rows, and no vector in a batch. */
   default boolean isConstant(int column) {
     return false;

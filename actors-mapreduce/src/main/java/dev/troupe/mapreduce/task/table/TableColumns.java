@@ -25,6 +25,9 @@ final class TableColumns {
   private final Set<String> inferred = new HashSet<>();
   private final Map<String, String> odd = new HashMap<>();
   private final Set<String> longFractions = new HashSet<>();
+  private final Set<String> misfits = new HashSet<>();
+  private final Set<String> notedFolders = new HashSet<>();
+  private final FolderTexts folders = new FolderTexts();
   private Column ofRows = TypeInference.NO_COLUMNS;
   private Column ofHeaders = TypeInference.NO_COLUMNS;
 
@@ -41,6 +44,9 @@ final class TableColumns {
       return;
     }
     longFractions.addAll(file.longFractions());
+    misfits.addAll(file.misfits());
+    notedFolders.addAll(file.notedFolders());
+    folders.add(file);
     file.odd().forEach(odd::putIfAbsent);
     ofRows = TypeInference.merge(ofRows, file.row());
     if (!file.path().isEmpty() && !file.own().isEmpty()) {
@@ -76,7 +82,26 @@ final class TableColumns {
                   + " pattern, or say with -D csv.header=false or true whether CSV has a header")
               .formatted(groups.get(0).path(), groups.get(1).path()));
     }
-    return ofRows.children().isEmpty() ? ofHeaders : ofRows;
+    return ofRows.children().isEmpty() ? ofHeaders : folders.applyTo(ofRows);
+  }
+
+  /** Whether its values have given it its type. */
+  boolean isInferred(String column) {
+    return inferred.contains(column) || folders.has(column);
+  }
+
+  /** Whether it stands only in the names of folders, and no file notes its type. */
+  boolean isFolderText(String column) {
+    return folders.has(column) && !isNoted(column);
+  }
+
+  boolean isNoted(String folderColumn) {
+    return notedFolders.contains(folderColumn);
+  }
+
+  /** See {@link FileColumns#misfits}. */
+  boolean isMisfit(String column) {
+    return misfits.contains(column);
   }
 
   /** The counters that warn of columns whose types the user has not chosen. */
@@ -90,7 +115,7 @@ final class TableColumns {
       if (chosen.covers(name) || !inferred.contains(name)) {
         continue;
       }
-      if (given.isPresent()) {
+      if (given.isPresent() && given.get().kind() != Kind.UNKNOWN) {
         if (given.get().kind() == Kind.STRING && column.kind().isNumber()) {
           stringsOfModel.add(name);
         }

@@ -35,6 +35,13 @@ public final class TableParameters {
         : List.of();
   }
 
+  /** Whether rows with these columns can be written to such folders. */
+  public static boolean fillFolders(List<Column> columns, List<String> folders) {
+    return columns.size() > folders.size()
+        && ColumnNames.of(columns.stream().filter(one -> one.children().isEmpty()).toList())
+            .containsAll(folders);
+  }
+
   /** Whether Parquet gets times in nanoseconds, which Spark does not read, or in microseconds. */
   public static boolean writesNanos(Parameters parameters) {
     return parameters

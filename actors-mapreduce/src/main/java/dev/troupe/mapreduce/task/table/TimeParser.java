@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /** Reads dates and times from text: in the job's own formats, or with the year first. */
 final class TimeParser {
-  private static final String DATE = "input.date-format";
-  private static final String TIMESTAMP = "input.timestamp-format";
+  static final String DATE = "input.date-format";
+  static final String TIMESTAMP = "input.timestamp-format";
   private static final String ZONE = "input.time-zone";
   private static final List<DateTimeFormatter> USUAL =
       List.of(yearFirst("uuuu-M-d"), yearFirst("uuuu/M/d"), DateTimeFormatter.ISO_LOCAL_TIME);

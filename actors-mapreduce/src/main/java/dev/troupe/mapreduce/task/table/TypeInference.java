@@ -98,9 +98,11 @@ public final class TypeInference {
   }
 
   public static Column merge(Column one, Column other) {
-    if (other.kind() == Kind.UNKNOWN || one.equals(other)) {
+    if (other.kind() == Kind.UNKNOWN
+        || one.equals(other)
+        || (other.isPlaceholder() && !one.isUntyped())) {
       return one;
-    } else if (one.kind() == Kind.UNKNOWN) {
+    } else if (one.isUntyped()) {
       return other;
     } else if (one.kind() == other.kind() && one.kind() != Kind.DECIMAL) {
       return Column.of(

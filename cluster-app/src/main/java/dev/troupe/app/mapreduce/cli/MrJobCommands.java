@@ -221,7 +221,7 @@ final class MrJobCommands {
         JobStatus last =
             new JobStart(client).run(chain, request, loader, sideFiles(), parameters, watch);
         boolean hadNoStep = last.counters().containsKey(TableCommit.REPEATED);
-        return confirmed(client, hadNoStep ? noted(last) : last);
+        return confirmed(client, hadNoStep ? noted(last) : warned(last, loader));
       } catch (InterruptedException e) {
         err().println("\ntroupe: the chain was ended");
         err().flush();

@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.DriverCall.Kind;
@@ -16,12 +17,14 @@ import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.cluster.JobAttachments;
 import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.commit.ChainOutput;
+import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.logged.TableShape;
+import dev.troupe.mapreduce.task.table.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -100,6 +103,30 @@ final class Replay implements ChainRun.Backend {
   @Override
   public boolean begin(Optional<JobSpec> writer) {
     return table.begin(writer);
+  }
+
+  @Override
+  public Map<String, String> kept(Optional<JobSpec> writer) {
+    if (WriteMode.of(parameters) == WriteMode.FAIL) {
+      return Map.of();
+    }
+    // Steps that a driver of an earlier release has begun had none.
+    byte[] first =
+        once(
+            folder + "/kept",
+            () ->
+                PlainText.json(order.steps() > 0 ? Map.of() : table.kept(writer))
+                    .getBytes(StandardCharsets.UTF_8));
+    Map<String, String> kept = new TreeMap<>();
+    JsonValue.parse(new String(first, StandardCharsets.UTF_8))
+        .asMap()
+        .forEach((name, value) -> kept.put(name, value.asString()));
+    return kept;
+  }
+
+  @Override
+  public Map<String, Long> commitNotes() {
+    return table.notes();
   }
 
   @Override

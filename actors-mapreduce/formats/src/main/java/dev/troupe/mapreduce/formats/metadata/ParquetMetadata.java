@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.formats.metadata;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.formats.StoredType;
 import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import java.io.IOException;
 import java.util.HashMap;
@@ -22,7 +23,8 @@ public record ParquetMetadata(String writer, Map<String, String> notes) {
 
   /** Whether a note with this key can matter. */
   public static boolean isKnown(String key) {
-    return List.of(ArrowSchema.KEY, PandasTypes.KEY, TextTimes.KEY).contains(key)
+    return List.of(ArrowSchema.KEY, PandasTypes.KEY, TextTimes.KEY, DeclaredColumns.KEY)
+            .contains(key)
         || key.startsWith(SparkCalendar.PREFIX);
   }
 
@@ -43,6 +45,13 @@ public record ParquetMetadata(String writer, Map<String, String> notes) {
     return types
         .andThen(meaning(SparkTypes.KEY, SparkTypes::parse))
         .andThen(Meaning.ofScalars(calendar()::rebased));
+  }
+
+  /** Other programs copy a note along, also to a file with other columns. */
+  public List<Column> declared(List<Column> stored) throws IOException {
+    return writer.startsWith("troupe ")
+        ? parse(DeclaredColumns.KEY, note -> DeclaredColumns.of(note, stored)).orElse(stored)
+        : stored;
   }
 
   /** Takes the names of the stored columns. */

@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce.formats.parquet;
 
 import dev.troupe.mapreduce.formats.StoredType;
+import dev.troupe.mapreduce.task.filter.RowFilter;
+import dev.troupe.mapreduce.task.table.Constraints;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.Rows;
 import java.io.IOException;
@@ -8,10 +10,15 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.format.Statistics;
 import org.apache.parquet.format.Type;
 import org.apache.pekko.annotation.InternalApi;
@@ -20,9 +27,10 @@ import org.apache.pekko.annotation.InternalApi;
  * Sums up the row groups of a file that a job has written.
  *
  * @param columns those that are not nested, by name
+ * @param constraints those that its schema promises
  */
 @InternalApi
-public record FileStatistics(long rows, Map<String, OfColumn> columns) {
+public record FileStatistics(long rows, Map<String, OfColumn> columns, Constraints constraints) {
 
   /** The least and the greatest plain value are both null if they are unknown. */
   @InternalApi
@@ -37,12 +45,26 @@ public record FileStatistics(long rows, Map<String, OfColumn> columns) {
         columns.put(node.name(), ofColumn(node, footer.groups()));
       }
     }
-    return new FileStatistics(footer.rows(), columns);
+    Constraints constraints = new Constraints(new HashMap<>(), new HashSet<>());
+    footer.schema().children().forEach(node -> addConstraints(node.name(), node, constraints));
+    return new FileStatistics(footer.rows(), columns, constraints);
+  }
+
+  private static void addConstraints(String path, SchemaNode node, Constraints found) {
+    SchemaElement element = node.element();
+    if (element.repetition_type == FieldRepetitionType.REQUIRED) {
+      found.notNull().add(path);
+    }
+    if (element.isSetLogicalType() && element.logicalType.isSetINTEGER()) {
+      found.bits().put(path, (int) element.logicalType.getINTEGER().bitWidth);
+    }
+    (node.isList() || node.isMap() ? node.children().get(0) : node)
+        .children()
+        .forEach(child -> addConstraints(path + "." + child.name(), child, found));
   }
 
   private static OfColumn ofColumn(SchemaNode leaf, List<Footer.Group> groups) {
-    Type type = leaf.element().type;
-    boolean known = type == Type.INT32 || type == Type.INT64 || type == Type.BYTE_ARRAY;
+    boolean known = true;
     long missing = 0;
     List<byte[]> bounds = new ArrayList<>();
     for (Footer.Group group : groups) {
@@ -57,19 +79,24 @@ public record FileStatistics(long rows, Map<String, OfColumn> columns) {
     if (!known || bounds.isEmpty()) {
       return new OfColumn(missing, null, null);
     }
-    bounds.sort(
-        type == Type.BYTE_ARRAY
+    Comparator<byte[]> order =
+        leaf.element().type == Type.BYTE_ARRAY
             ? Arrays::compareUnsigned
-            : Comparator.comparingLong(FileStatistics::number));
+            : (one, other) -> RowFilter.compare(value(leaf, one), value(leaf, other));
     return new OfColumn(
-        missing, value(leaf, bounds.get(0)), value(leaf, bounds.get(bounds.size() - 1)));
+        missing,
+        value(leaf, Collections.min(bounds, order)),
+        value(leaf, Collections.max(bounds, order)));
   }
 
   private static Object value(SchemaNode leaf, byte[] bytes) {
     StoredType type = LeafType.of(leaf.element());
-    return leaf.element().type == Type.BYTE_ARRAY
-        ? Rows.text(bytes)
-        : type.ofNumber().apply(number(bytes));
+    return switch (leaf.element().type) {
+      case BOOLEAN -> bytes[0] != 0;
+      case BYTE_ARRAY -> Rows.text(bytes);
+      case FIXED_LEN_BYTE_ARRAY, INT96 -> type.ofBytes().apply(bytes);
+      case INT32, INT64, FLOAT, DOUBLE -> type.ofNumber().apply(number(bytes));
+    };
   }
 
   private static long number(byte[] bytes) {

@@ -39,10 +39,10 @@ final class LeafWriter {
   private long missingInChunk;
   private int firstRow;
 
-  LeafWriter(SchemaNode leaf, ChunkWriter chunk, int pageBytes) {
+  LeafWriter(SchemaNode leaf, ChunkWriter chunk, int pageBytes, boolean allBounds) {
     this.chunk = chunk;
     type = leaf.element().type;
-    bounds = new ChunkBounds(type);
+    bounds = new ChunkBounds(leaf.element(), allBounds);
     repetitions = levels(leaf.repetition(), pageBytes);
     definitions = levels(leaf.definition(), pageBytes);
     bits = type == Type.BOOLEAN ? new BooleanPlainValuesWriter() : null;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.IntType;
 import org.apache.parquet.format.LogicalType;
 import org.apache.parquet.format.LogicalTypes;
 import org.apache.parquet.format.MicroSeconds;
@@ -46,7 +47,7 @@ final class OutputSchema {
     elements.add(element);
     switch (isText(column) ? Column.Kind.STRING : column.kind()) {
       case BOOLEAN -> element.setType(Type.BOOLEAN);
-      case INT -> element.setType(Type.INT32);
+      case INT -> integer(element.setType(Type.INT32), column.precision());
       case LONG -> element.setType(Type.INT64);
       case FLOAT -> element.setType(Type.FLOAT);
       case DOUBLE -> element.setType(Type.DOUBLE);
@@ -105,6 +106,14 @@ final class OutputSchema {
     element.setType(Type.INT64).setLogicalType(LogicalType.TIMESTAMP(new TimestampType(utc, unit)));
     if (unit.isSetMICROS()) {
       element.setConverted_type(ConvertedType.TIMESTAMP_MICROS);
+    }
+  }
+
+  private static void integer(SchemaElement element, int bits) {
+    if (bits > 0) {
+      element
+          .setConverted_type(bits == Byte.SIZE ? ConvertedType.INT_8 : ConvertedType.INT_16)
+          .setLogicalType(LogicalType.INTEGER(new IntType((byte) bits, true)));
     }
   }
 

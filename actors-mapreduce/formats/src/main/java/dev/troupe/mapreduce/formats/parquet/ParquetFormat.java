@@ -2,13 +2,16 @@ package dev.troupe.mapreduce.formats.parquet;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.formats.metadata.DeclaredColumns;
 import dev.troupe.mapreduce.formats.metadata.Meaning;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.filter.InputFilter;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.Constraints;
 import dev.troupe.mapreduce.task.table.Outline;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
@@ -79,19 +82,29 @@ public final class ParquetFormat implements BinaryFormat {
         .metadata()
         .rangeIndex(ColumnNames.of(columns))
         .ifPresent(index -> columns.add(Column.of(index.name(), Column.Kind.LONG)));
-    return new Outline(columns, footer.rows() > 0);
+    return new Outline(columns, footer.rows() > 0, footer.metadata().declared(columns));
   }
 
   @Override
-  public RowWriter writer(JobSpec job, List<Column> columns, OutputStream out) throws IOException {
+  public RowWriter writer(
+      JobSpec job, List<Column> columns, List<Column> declared, OutputStream out)
+      throws IOException {
     LibraryLog.quiet();
     Parameters parameters = new Parameters(job.parameters());
-    return new ParquetWriter(
-        columns,
-        Compression.named(OutputPacking.nameIn(job)),
-        TableParameters.writesNanos(parameters),
-        TableParameters.writesTimesAsText(parameters),
-        out);
+    boolean delta = OutputKinds.isDelta(job.parameters());
+    ParquetWriter writer =
+        new ParquetWriter(
+            delta ? Constraints.of(job.parameters()).applyTo(columns) : columns,
+            Compression.named(OutputPacking.nameIn(job)),
+            TableParameters.writesNanos(parameters),
+            TableParameters.writesTimesAsText(parameters),
+            out);
+    DeclaredColumns.note(columns, declared)
+        .ifPresent(note -> writer.note(DeclaredColumns.KEY, note));
+    if (delta) {
+      writer.boundAllTypes();
+    }
+    return writer;
   }
 
   /** A writer as a job has it by default. */

@@ -34,6 +34,7 @@ final class ParquetRows implements Rows, RowBatch {
   private final Collection<LeafReader> leaves;
   private final PageBuffer packedPages = new PageBuffer(HEAP / 4);
   private final List<Column> columns;
+  private final List<Column> declared;
 
   /** The wanted columns that are read by batches, and those that are assembled for each row. */
   private final int[] flat;
@@ -71,6 +72,7 @@ final class ParquetRows implements Rows, RowBatch {
     rangeIndex(footer, names).ifPresent(fields::add);
     leaves = assembly.readers();
     columns = fields.stream().map(ColumnValues::column).toList();
+    declared = footer.metadata().declared(columns);
     sources = fields.stream().map(ColumnValues::values).toArray(Supplier<?>[]::new);
     int[] wanted =
         IntStream.range(0, columns.size()).filter(i -> names.test(columns.get(i).name())).toArray();
@@ -171,6 +173,11 @@ final class ParquetRows implements Rows, RowBatch {
   @Override
   public List<Column> columns() {
     return columns;
+  }
+
+  @Override
+  public List<Column> declared() {
+    return declared;
   }
 
   @Override

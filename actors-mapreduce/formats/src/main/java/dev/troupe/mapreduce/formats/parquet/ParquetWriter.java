@@ -50,6 +50,7 @@ final class ParquetWriter implements RowWriter {
   private long position = Footer.MARK.length();
   private int rows;
   private int nextPageCheck;
+  private boolean allBounds;
 
   /** Stays true after a row that has failed. */
   private boolean withinRow;
@@ -70,9 +71,7 @@ final class ParquetWriter implements RowWriter {
         new FileMetaData(1, OutputSchema.of(columns, nanos, textTimes), 0, new ArrayList<>())
             .setCreated_by("troupe version 1.0.0 (build 1)");
     if (textTimes) {
-      TextTimes.note(columns)
-          .ifPresent(
-              note -> footer.addToKey_value_metadata(new KeyValue(TextTimes.KEY).setValue(note)));
+      TextTimes.note(columns).ifPresent(text -> note(TextTimes.KEY, text));
     }
     schema = SchemaNode.root(footer.schema);
     footer.setColumn_orders(
@@ -81,6 +80,17 @@ final class ParquetWriter implements RowWriter {
     pageBytes = Math.max(1 << 10, Math.min(128 << 10, ALL_PAGES / Math.max(1, leaves.length)));
     shredders = new Shredder[columns.size()];
     out.write(Footer.MARK.getBytes(UTF_8));
+  }
+
+  void note(String key, String text) {
+    footer.addToKey_value_metadata(new KeyValue(key).setValue(text));
+  }
+
+  /**
+   * A log of Delta Lake needs more bounds than other files have, whose bytes must stay the same.
+   */
+  void boundAllTypes() {
+    allBounds = true;
   }
 
   @Override
@@ -142,7 +152,8 @@ final class ParquetWriter implements RowWriter {
     List<String> path = Stream.concat(above.stream(), Stream.of(node.name())).toList();
     if (node.isLeaf()) {
       leaves[node.index()] =
-          new LeafWriter(node, new ChunkWriter(path, node.element().type, codec), pageBytes);
+          new LeafWriter(
+              node, new ChunkWriter(path, node.element().type, codec), pageBytes, allBounds);
     }
     node.children().forEach(child -> beginLeaves(child, path));
   }

@@ -62,7 +62,10 @@ final class Shredder {
   private void write(Object value, int repetition) {
     if (value == null) {
       if (node.element().repetition_type == FieldRepetitionType.REQUIRED) {
-        throw new BadValue("a map's key is missing");
+        throw new BadValue(
+            node.name().equals("key")
+                ? "a map's key is missing"
+                : "a value is missing, but the table says NOT NULL");
       }
       writeAbsent(repetition, node.definition() - 1);
     } else if (out != null) {
@@ -104,12 +107,23 @@ final class Shredder {
       case BOOLEAN -> out.writeBoolean((boolean) value);
       case INT32 ->
           out.writeInt(
-              value instanceof LocalDate date ? Math.toIntExact(date.toEpochDay()) : (int) value);
+              value instanceof LocalDate date
+                  ? Math.toIntExact(date.toEpochDay())
+                  : narrow((int) value));
       case INT64 -> out.writeLong(number(value));
       case FLOAT -> out.writeInt(Float.floatToRawIntBits((float) value));
       case DOUBLE -> out.writeLong(Double.doubleToRawLongBits((double) value));
       default -> out.writeBytes(bytes(value));
     }
+  }
+
+  private int narrow(int value) {
+    int bits = column.precision();
+    if (bits > 0 && value != (bits == Byte.SIZE ? (byte) value : (short) value)) {
+      throw BadValue.of(
+          value, "does not fit the table's type " + (bits == Byte.SIZE ? "byte" : "short"));
+    }
+    return value;
   }
 
   private long number(Object value) {

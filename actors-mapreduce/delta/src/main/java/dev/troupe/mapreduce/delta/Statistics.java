@@ -1,0 +1,94 @@
+package dev.troupe.mapreduce.delta;
+
+import dev.troupe.mapreduce.formats.parquet.FileStatistics;
+import dev.troupe.mapreduce.task.logged.TableShape;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.PlainText;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Writes "Per-file Statistics". deltalake takes a missing bound beside others for null, and then
+ * finds no row. So a file has bounds for all its indexed columns, or for none.
+ */
+final class Statistics {
+  private static final int USUAL_COLUMNS = 32;
+  private static final int LAST_YEAR = 9_999;
+  private static final DateTimeFormatter LOCAL =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT);
+
+  private final List<Column> indexed;
+
+  Statistics(TableShape table, Action properties) {
+    String count = properties.textOr("delta.dataSkippingNumIndexedCols", "").strip();
+    boolean all = count.equals("-1") || properties.has("delta.dataSkippingStatsColumns");
+    indexed =
+        table.columns().stream()
+            .filter(
+                column ->
+                    !table.partitionedBy().contains(column.name()) && column.children().isEmpty())
+            .limit(
+                all
+                    ? Long.MAX_VALUE
+                    : Math.max(
+                        USUAL_COLUMNS, count.matches("\\d{1,9}") ? Integer.parseInt(count) : 0))
+            .toList();
+  }
+
+  String of(FileStatistics file) {
+    Map<String, Object> least = new LinkedHashMap<>();
+    Map<String, Object> greatest = new LinkedHashMap<>();
+    Map<String, Object> missing = new LinkedHashMap<>();
+    for (Column column : indexed) {
+      FileStatistics.OfColumn own =
+          file.columns()
+              .getOrDefault(column.name(), new FileStatistics.OfColumn(file.rows(), null, null));
+      missing.put(column.name(), own.missing());
+      if (column.kind() != Column.Kind.BYTES && own.missing() < file.rows()) {
+        least.put(column.name(), bound(own.least(), 0));
+        greatest.put(column.name(), bound(own.greatest(), 999_999));
+      }
+    }
+    return PlainText.json(
+        (least.containsValue(null) || greatest.containsValue(null)
+                ? Action.of("numRecords", file.rows(), "nullCount", missing)
+                : Action.of(
+                    "numRecords",
+                    file.rows(),
+                    "minValues",
+                    least,
+                    "maxValues",
+                    greatest,
+                    "nullCount",
+                    missing))
+            .fields());
+  }
+
+  /** Null if JSON has no form for it. A time is rounded outwards to the log's milliseconds. */
+  private static Object bound(Object value, int nanos) {
+    if (value instanceof Instant time) {
+      Instant rounded = time.plusNanos(nanos).truncatedTo(ChronoUnit.MILLIS);
+      return ifUsual(rounded.atOffset(ZoneOffset.UTC).getYear(), rounded);
+    } else if (value instanceof LocalDateTime time) {
+      return ifUsual(time.plusNanos(nanos).getYear(), LOCAL.format(time.plusNanos(nanos)));
+    } else if (value instanceof LocalDate day) {
+      return ifUsual(day.getYear(), day);
+    } else if (value instanceof Double || value instanceof Float) {
+      double number = ((Number) value).doubleValue() + 0.0; // the sum has no negative zero
+      return Double.isFinite(number) ? number : null;
+    }
+    return value;
+  }
+
+  private static Object ifUsual(int year, Object bound) {
+    return year >= 1 && year <= LAST_YEAR ? bound : null;
+  }
+}

@@ -1,0 +1,36 @@
+package dev.troupe.mapreduce.formats.metadata;
+
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnLists;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Troupe's note of a file's whole row. Parquet has no place for the type of a column that stands in
+ * a folder's name, or for a column that has no type yet.
+ */
+@InternalApi
+public final class DeclaredColumns {
+  public static final String KEY = "troupe.columns";
+
+  private DeclaredColumns() {}
+
+  /** Empty if the stored columns say it all. */
+  public static Optional<String> note(List<Column> stored, List<Column> declared) {
+    return stored.size() == declared.size() && declared.stream().noneMatch(Column::isUntyped)
+        ? Optional.empty()
+        : Optional.of(ColumnLists.text(declared));
+  }
+
+  /** The file's own schema knows best how a column is stored. */
+  static List<Column> of(String note, List<Column> stored) {
+    Map<String, Column> own = new HashMap<>();
+    stored.forEach(column -> own.put(column.name(), column));
+    return ColumnLists.parse(note).stream()
+        .map(noted -> noted.isUntyped() ? noted : own.getOrDefault(noted.name(), noted))
+        .toList();
+  }
+}

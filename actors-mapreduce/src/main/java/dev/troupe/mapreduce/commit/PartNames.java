@@ -1,0 +1,35 @@
+package dev.troupe.mapreduce.commit;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The names of a table's parts, such as {@code part-m-00000-3fa9c1d2e0b7-14.parquet}. The tag tells
+ * the run. The number behind it is the {@link Layout#width} of its columns, if they are known.
+ */
+@InternalApi
+public final class PartNames {
+  static final int TAG_LENGTH = 12;
+
+  private static final Pattern TAGGED =
+      Pattern.compile("part-[mr]-\\d+-([0-9a-f]{12})(?:-(\\d{1,9}))?(?:\\.\\w+)*");
+
+  private PartNames() {}
+
+  private static Matcher matcher(String path) {
+    return TAGGED.matcher(path.substring(path.lastIndexOf('/') + 1));
+  }
+
+  /** Empty for a file that no run with a write mode has named. */
+  public static String tag(String path) {
+    Matcher name = matcher(path);
+    return name.matches() ? name.group(1) : "";
+  }
+
+  /** 0 if the name does not tell it. */
+  public static int width(String path) {
+    Matcher name = matcher(path);
+    return name.matches() && name.group(2) != null ? Integer.parseInt(name.group(2)) : 0;
+  }
+}

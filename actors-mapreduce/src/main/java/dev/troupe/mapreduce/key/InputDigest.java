@@ -1,0 +1,113 @@
+package dev.troupe.mapreduce.key;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.logged.LogSource;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.zip.CRC32C;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * One number for the content of a run's inputs. Its highest byte counts the inputs that have files,
+ * so that a removed input is not taken for a changed one. Tables keep it, so every release must
+ * compute the same.
+ */
+@InternalApi
+public final class InputDigest {
+  /** The planner's parameter. */
+  public static final String PARAMETER = "job.key.input";
+
+  /** More would hold up the run, so the files' ids stand for their content then. */
+  private static final long MOST_BYTES = 256 << 20;
+
+  private static final int MOST_FILES = 2_000;
+  private static final int PIECE = 1 << 20;
+  private static final int HASH_BITS = 56;
+
+  private InputDigest() {}
+
+  public static OptionalLong in(Map<String, String> parameters) {
+    String digest = parameters.getOrDefault(PARAMETER, "");
+    return digest.matches("\\d{1,19}")
+        ? OptionalLong.of(Long.parseLong(digest))
+        : OptionalLong.empty();
+  }
+
+  static boolean differs(long then, long now) {
+    return then != now && now >> HASH_BITS >= then >> HASH_BITS;
+  }
+
+  /** Leaves out the run's own table, which it changes. */
+  public static CompletionStage<Long> of(JobFiles files, TableWrite write) {
+    List<String> inputs =
+        write.inputs().stream()
+            .filter(input -> !TableWrite.isAmong(write.table(), List.of(input)))
+            .toList();
+    return Batches.flatMap(inputs, input -> listed(files, input, write.parameters()))
+        .thenCompose(
+            found -> {
+              List<FileTree.Entry> all = found.stream().flatMap(List::stream).toList();
+              boolean reads =
+                  all.size() <= MOST_FILES
+                      && all.stream().mapToLong(FileTree.Entry::length).sum() <= MOST_BYTES;
+              return Batches.flatMap(
+                      all,
+                      file ->
+                          (reads && file.kind() == FileTree.Kind.PLAIN
+                                  ? checksum(files, file)
+                                  : completedStage(file.fileId()))
+                              .thenApply(sum -> List.of(file.length() + ":" + sum)))
+                  .thenApply(
+                      sums ->
+                          ((long) Math.min(Byte.MAX_VALUE, found.size()) << HASH_BITS)
+                              | Long.parseLong(
+                                  TableWrite.digest(sums.toString()).substring(0, HASH_BITS / 4),
+                                  16));
+            });
+  }
+
+  /** The input's files as one element, or none. The run itself says what is wrong with an input. */
+  private static CompletionStage<List<List<FileTree.Entry>>> listed(
+      JobFiles files, String input, Map<String, String> parameters) {
+    return LoggedInput.of(LogSource.of(files), List.of(input), parameters)
+        .thenApply(
+            found ->
+                found.listing().files().isEmpty()
+                    ? List.<List<FileTree.Entry>>of()
+                    : List.of(found.listing().files()))
+        .exceptionallyCompose(
+            failure ->
+                JobFilesException.isLasting(failure)
+                        || failure.getCause() instanceof InvalidJobException
+                    ? completedStage(List.of())
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private static CompletionStage<Long> checksum(JobFiles files, FileTree.Entry file) {
+    CRC32C sum = new CRC32C();
+    CompletionStage<Void> read = completedStage(null);
+    for (long start = 0; start < file.length(); start += PIECE) {
+      Split piece =
+          new Split(
+              file.path(),
+              start,
+              Math.min(file.length(), start + PIECE),
+              file.length(),
+              file.fileId());
+      read = read.thenCompose(before -> files.read(piece)).thenAccept(sum::update);
+    }
+    return read.thenApply(all -> sum.getValue());
+  }
+}

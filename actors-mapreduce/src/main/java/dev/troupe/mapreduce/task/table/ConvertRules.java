@@ -1,0 +1,188 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.table.Column.Kind;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Decides on the columns of a conversion's output, from those of its input, of the table that is
+ * its model, and the user's.
+ */
+record ConvertRules(Parameters parameters, TableColumns found, FoundColumns model) {
+  /** Set if the output is a plain table that has files. */
+  static final String JOINS = "job.convert.joins";
+
+  /** Set if the model is the table that the run replaces, whose types stay where they fit. */
+  static final String REFRESHES = "job.convert.refreshes";
+
+  /** Set if the input is a part of the output. */
+  static final String REWRITES = "job.convert.rewrites";
+
+  /** Set if the output stores its types. */
+  static final String STORES_TYPES = "job.convert.stores-types";
+
+  /** Set if the output is a table of Delta Lake. */
+  static final String LOGGED = "job.convert.logged";
+
+  /** The columns that name the output's folders. */
+  static final String FOLDERS = "job.convert.folders";
+
+  private boolean is(String parameter) {
+    return parameters.asMap().containsKey(parameter);
+  }
+
+  List<String> folders() {
+    return TableParameters.names(parameters.get(FOLDERS, ""));
+  }
+
+  /** Throws an {@link InvalidJobException} if there are none, or one of them needs the user. */
+  FoundColumns columns() {
+    ChosenTypes chosen = new ChosenTypes(parameters);
+    Column own = found.row();
+    own.children().stream()
+        .filter(one -> !chosen.covers(one.name()))
+        .forEach(this::checkPlaceholder);
+    boolean whole =
+        is(REFRESHES)
+            ? own.children().isEmpty()
+                || othersThanFolders(own).equals(othersThanFolders(model.row()))
+            : is(Convert.LIKE);
+    Column row =
+        ChosenTypes.like(
+            ChosenTypes.like(own, given(model.row()), whole), given(model.folders()), false);
+    if (row.children().isEmpty()) {
+      throw new InvalidJobException("the input has no header and no row, so it has no columns");
+    }
+    List<Column> columns =
+        chosen.applyTo(Column.row(row.children().stream().map(this::asItIs).toList())).children();
+    boolean anyTyped =
+        columns.stream().anyMatch(one -> !one.isUntyped() && !folders().contains(one.name()));
+    return new FoundColumns(
+        Column.row(columns.stream().map(one -> settled(one, anyTyped)).toList()),
+        Column.row(columns.stream().filter(one -> isUntypedFolder(one, chosen)).toList()));
+  }
+
+  private Set<String> othersThanFolders(Column row) {
+    Set<String> names = new HashSet<>(ColumnNames.of(row.children()));
+    folders().forEach(names::remove);
+    return names;
+  }
+
+  /** The types of the model that the output gets. */
+  Column given(Column types) {
+    Column own = found.row();
+    return !is(REFRESHES)
+        ? types
+        : Column.row(
+            types.children().stream()
+                .map(
+                    type ->
+                        ChosenTypes.namesake(own, type.name())
+                            .filter(one -> !fits(one, type))
+                            .orElse(type))
+                .toList());
+  }
+
+  private boolean fits(Column own, Column type) {
+    return !type.isUntyped()
+        && (found.isInferred(own.name()) ? !found.isMisfit(own.name()) : mayHold(type, own));
+  }
+
+  /** For declared types. A wider whole number is taken to fit, since pandas writes no other. */
+  private static boolean mayHold(Column type, Column own) {
+    if (own.isUntyped()
+        || ((own.kind() == Kind.INT || own.kind() == Kind.LONG) && type.kind().isNumber())) {
+      return true;
+    } else if (own.kind() != type.kind()) {
+      return false;
+    }
+    return switch (own.kind()) {
+      case DECIMAL ->
+          own.scale() <= type.scale()
+              && own.precision() - own.scale() <= type.precision() - type.scale();
+      case RECORD ->
+          own.children().stream()
+              .allMatch(
+                  field ->
+                      ChosenTypes.namesake(type, field.name())
+                          .map(other -> mayHold(other, field))
+                          .orElse(true));
+      default ->
+          IntStream.range(0, own.children().size())
+              .allMatch(i -> mayHold(type.child(i), own.child(i)));
+    };
+  }
+
+  /** Numbers among strings would sort as text for good. */
+  private void checkPlaceholder(Column own) {
+    if (!is(REFRESHES)
+        && own.kind().isNumber()
+        && ChosenTypes.namesake(model.row(), own.name())
+            .filter(Column::isPlaceholder)
+            .isPresent()) {
+      throw new InvalidJobException(
+          ("the column %s has numbers now, but the table stores it as strings, since it had no value; retype it with"
+                  + " `mr convert --mode replace-all --type %<s=%s TABLE TABLE`, or keep the strings with --type %1$s=string")
+              .formatted(own.name(), own.kind().name().toLowerCase(Locale.ROOT)));
+    }
+  }
+
+  /** Text whose type no file tells keeps its spelling where it is only moved. */
+  private Column asItIs(Column column) {
+    String name = column.name();
+    boolean moved =
+        folders().contains(name)
+            ? !is(LOGGED)
+                && found.isFolderText(name)
+                && !isTypedByModel(name)
+                && (is(REWRITES) || !is(JOINS))
+            : is(REWRITES)
+                && parameters.get(Convert.KIND, "").equals("CSV")
+                && found.isInferred(name);
+    return moved && !namesFormats(parameters) ? Column.of(name, Kind.STRING) : column;
+  }
+
+  /** Whether the user has said how the input spells its numbers or times. */
+  static boolean namesFormats(Parameters parameters) {
+    return Stream.of(NumberParser.MARK, TimeParser.DATE, TimeParser.TIMESTAMP)
+        .anyMatch(name -> parameters.asMap().containsKey(name));
+  }
+
+  private boolean isTypedByModel(String folder) {
+    return ChosenTypes.namesake(model.folders(), folder).isPresent();
+  }
+
+  /** A table that notes no type of its folders gets none by a guess. */
+  private boolean isUntypedFolder(Column column, ChosenTypes chosen) {
+    String name = column.name();
+    return !is(LOGGED)
+        && folders().contains(name)
+        && (column.isUntyped()
+            || (!chosen.covers(name)
+                && !isTypedByModel(name)
+                && !found.isNoted(name)
+                && (is(JOINS) || found.isFolderText(name))));
+  }
+
+  /**
+   * A column without values stays out of the files until it has a type. But readers of a plain
+   * table take its columns from the first file, so a new one stores all.
+   */
+  private Column settled(Column column, boolean anyTyped) {
+    if (!column.isUntyped()) {
+      return TypeInference.settled(column);
+    }
+    boolean waits =
+        anyTyped
+            && is(STORES_TYPES)
+            && !folders().contains(column.name())
+            && (is(LOGGED) || (is(JOINS) && !is(REFRESHES) && !column.isPlaceholder()));
+    return waits ? Column.of(column.name(), Kind.UNKNOWN) : Column.placeholder(column.name());
+  }
+}
