@@ -148,11 +148,17 @@ final class KeySyntax {
   }
 
   private static long cursor(Words c) throws CommandException {
+    long cursor;
     try {
-      return Math.max(0, Long.parseLong(c.excerpt(1)));
+      cursor = Long.parseLong(c.excerpt(1));
     } catch (NumberFormatException e) {
       throw new CommandException("ERR invalid cursor");
     }
+    // Scripts in the log have read a negative cursor as 0, and must end alike when they run again.
+    if (cursor < 0 && !c.isInScript()) {
+      throw new CommandException("ERR invalid cursor");
+    }
+    return Math.max(0, cursor);
   }
 
   static byte[] keys(Words c, KvSettings limits) throws CommandException {

@@ -199,6 +199,11 @@ final class ScriptCalls {
     private static final int EXCERPT = 128;
 
     @Override
+    public boolean isInScript() {
+      return true;
+    }
+
+    @Override
     public int count() {
       return words.size();
     }

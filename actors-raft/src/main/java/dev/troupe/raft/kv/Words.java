@@ -44,6 +44,12 @@ public interface Words extends KvCommand.Arguments {
     return false;
   }
 
+  /** True if a script says it, so that each member reads it anew from the log. */
+  @InternalApi
+  default boolean isInScript() {
+    return false;
+  }
+
   /** A copy of an argument. */
   default byte[] bytes(int argument) {
     byte[] copy = new byte[length(argument)];

@@ -104,6 +104,7 @@ class ProtocolTest {
         "DECRBY a -9223372036854775808 > -ERR decrement would overflow",
         "SETRANGE a -1 b > -ERR offset is out of range",
         "SCAN x > -ERR invalid cursor",
+        "SCAN -1 > -ERR invalid cursor",
         "SCAN 0 COUNT 0 > -ERR syntax error",
         "SCAN 0 MATCH > -ERR syntax error",
         "SCAN 0 TYPE string > [0, []]",

@@ -54,6 +54,12 @@ class ScriptCommandsTest {
   }
 
   @Test
+  void aScriptStillScansFromANegativeCursorAsThoseInOldLogsDid() {
+    client.ask("SET key value");
+    assertThat(ask("EVAL", "return redis.call('scan', -1)", "0")).isEqualTo("[0, [key]]");
+  }
+
+  @Test
   void shortCommandsCannotTakeAllMemoryOrTime() {
     assertThat(ask("EVAL", "for i=1,99 do redis.call('setrange',i,1000000,'x') end", "0"))
         .contains("may add at most");
