@@ -79,5 +79,5 @@ jobs:
           path: |
             **/target/surefire-reports
             **/target/soak
-            **/target/mutants.md
+            **/target/*mutants.md
             target/*/*.log

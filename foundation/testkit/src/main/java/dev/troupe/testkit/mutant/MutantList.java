@@ -14,7 +14,8 @@ import java.util.Set;
 /**
  * Makes each mistake of a list in turn and looks who notices it. Only a test or a simulation that
  * fails has noticed it: a probe that reaches its time limit, or breaks in another way, has shown
- * nothing, and its mistake counts as a survivor. The table is left in {@code target/mutants.md}.
+ * nothing, and its mistake counts as a survivor. The table for {@code NAME.txt} is left in {@code
+ * target/NAME.md}.
  *
  * <p>A line "! SomeTest" or "! simulation@SEED" after a mistake names what is tried first.
  *
@@ -48,17 +49,47 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
    * @throws IllegalStateException if something is noticed where there is no mistake
    */
   public List<String> hunt(Path scratch) throws IOException, InterruptedException {
-    if (ONLY.isEmpty() && SAMPLE == null) {
-      String verdict = look(scratch.resolve("nothing"), 10, Witnesses.ANY);
-      if (!verdict.equals(Probe.SURVIVED)) {
-        throw new IllegalStateException("without a mistake: " + verdict);
-      }
+    if (SAMPLE != null) {
+      return huntSample(scratch, SAMPLE);
     }
+    if (ONLY.isEmpty()) {
+      checkWithoutAMistake(scratch, 10, Witnesses.ANY);
+    }
+    return hunt(scratch, read());
+  }
+
+  /** Only the witnesses of the sample run without a mistake, since all steps would take minutes. */
+  List<String> huntSample(Path scratch, long seed) throws IOException, InterruptedException {
+    Map<String, Witnesses> known = witnesses();
+    List<Mutant> drawn = sample(read(), known.keySet(), seed);
+    if (!drawn.isEmpty()) {
+      List<String> steps =
+          drawn.stream().flatMap(mutant -> known.get(mutant.name()).names().stream()).toList();
+      checkWithoutAMistake(scratch, SEEDS, new Witnesses(steps));
+    }
+    return hunt(scratch, drawn);
+  }
+
+  private void checkWithoutAMistake(Path scratch, int seeds, Witnesses steps)
+      throws IOException, InterruptedException {
+    String verdict = look(scratch.resolve("nothing"), seeds, steps);
+    if (!verdict.equals(Probe.SURVIVED)) {
+      throw new IllegalStateException("without a mistake: " + verdict);
+    }
+  }
+
+  private Map<String, Witnesses> witnesses() throws IOException {
+    return Witnesses.read(Files.readAllLines(file));
+  }
+
+  private List<String> hunt(Path scratch, List<Mutant> mutants)
+      throws IOException, InterruptedException {
+    Path table = Path.of("target", file.getFileName().toString().replace(".txt", ".md"));
     List<String> rows =
         new ArrayList<>(List.of("| mistake | noticed by | seed |", "| --- | --- | --- |"));
     List<String> survivors = new ArrayList<>();
-    Map<String, Witnesses> known = Witnesses.read(Files.readAllLines(file));
-    for (Mutant mutant : SAMPLE == null ? read() : sample(read(), known.keySet(), SAMPLE)) {
+    Map<String, Witnesses> known = witnesses();
+    for (Mutant mutant : mutants) {
       if (mutant.name().contains(ONLY)) {
         Path own = scratch.resolve("mutant-" + rows.size());
         mutant.compile(own, MutantJvm.classPath());
@@ -69,7 +100,7 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
           survivors.add(mutant.name() + ": " + verdict);
         }
         rows.add(row(mutant, verdict));
-        Files.write(Path.of("target", "mutants.md"), rows);
+        Files.write(table, rows);
       }
     }
     return survivors;

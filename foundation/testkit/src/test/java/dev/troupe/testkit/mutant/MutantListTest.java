@@ -1,6 +1,7 @@
 package dev.troupe.testkit.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,25 @@ class MutantListTest {
         return Long.MAX_VALUE;
       }
     }
+  }
+
+  /** Fails with a mistake and without. */
+  static final class RottenProbe {
+    public static void main(String[] args) {
+      Probe.simulate("play", 4, played -> assertThat(played).isZero());
+      Probe.survived();
+    }
+  }
+
+  @Test
+  void aSampleIsRefusedIfItsWitnessFailsWithoutAMistake(@TempDir Path folder) throws Exception {
+    Files.writeString(folder.resolve("Subject.java"), "class Subject { long bad = 9; }");
+    Path list =
+        Files.writeString(
+            folder.resolve("mutants.txt"), "# any\nSubject.java\n- 9\n+ 2\n! play@4\n");
+
+    assertThatThrownBy(() -> new MutantList(list, folder, RottenProbe.class).huntSample(folder, 1))
+        .hasMessageStartingWith("without a mistake: CAUGHT by play | 4");
   }
 
   @Test
