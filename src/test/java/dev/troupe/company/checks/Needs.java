@@ -18,9 +18,12 @@ final class Needs {
       Map.of(
           "cluster", Pattern.compile("TroupeCluster\\.ofVoters|RealCluster\\.of\\(|NodeRuntime\\("),
           "processes",
-              Pattern.compile("new ProcessBuilder\\(|JavaProcess\\.of\\(|MutantJvm\\.output"),
+              Pattern.compile(
+                  "new (ProcessBuilder|Postgres)\\(|JavaProcess\\.of\\(|MutantJvm\\.output"),
           "root", Pattern.compile("\"-t\", \"tmpfs\""),
-          "client", Pattern.compile("install-test-(tools|drivers)|\"needs (openssl|redis-cli)"));
+          "client",
+              Pattern.compile(
+                  "install-test-(tools|drivers)|\"needs (openssl|redis-cli)|new Postgres\\("));
 
   private final Map<String, List<TestSource>> helpersByName;
 

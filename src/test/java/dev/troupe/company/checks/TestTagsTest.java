@@ -70,6 +70,13 @@ class TestTagsTest {
     assertThat(ofThese.of(far)).isEmpty();
   }
 
+  @Test
+  void theTestKitsPostgresIsAProgramInAProcess() {
+    TestSource test = new TestSource("m/src/test/java/a/SqlTest.java", "new Postgres();");
+
+    assertThat(new Needs(List.of()).of(test)).containsExactly("client", "processes");
+  }
+
   /** Whole nodes run all systems, so the folder of such a test does not tell. */
   @Test
   void eachTestOfWholeNodesNamesItsSystem() {

@@ -32,6 +32,7 @@ import org.postgresql.PGConnection;
 /** psql and pgjdbc list and copy the same tables here and in a real PostgreSQL. */
 @Tag("slow")
 @Timeout(180)
+@Tag("client")
 @Tag("processes")
 class SchemaAndCopyTest {
   private static final int ROWS = 300;
