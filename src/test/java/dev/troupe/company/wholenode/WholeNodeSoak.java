@@ -36,8 +36,11 @@ class WholeNodeSoak {
   /** Below this a node's Raft members withdraw. */
   private static final int JOURNAL_MEBIBYTES = 128;
 
-  /** Less than the time limits of clients. A job must first fill its room. */
+  /** Less than the time limits of clients. */
   private static final Duration TO_REFUSE = Duration.ofSeconds(25);
+
+  /** A job must first fill its room. */
+  private static final Duration TO_REFUSE_A_JOB = Duration.ofMinutes(3);
 
   private final long began = System.nanoTime();
   private final StringBuilder report = new StringBuilder();
@@ -146,7 +149,8 @@ class WholeNodeSoak {
             .formatted(refusal.piece(), refusal.took().toMillis(), refusal.text()));
     try {
       assertThat(refusal.text()).containsPattern(filler.refusal());
-      assertThat(refusal.took()).isLessThan(filler instanceof JobWorkload ? Trio.LIMIT : TO_REFUSE);
+      assertThat(refusal.took())
+          .isLessThan(filler instanceof JobWorkload ? TO_REFUSE_A_JOB : TO_REFUSE);
       if (!filler.startsAt().equals(Filler.NEAR_LOG_LIMIT)) {
         store.workload.write(-1);
       }

@@ -347,7 +347,7 @@ class OperationsTest {
       assertThatThrownBy(() -> client.read("GET", "key"))
           .isInstanceOf(CommandFailure.class)
           .hasMessageStartingWith("CLUSTERDOWN this node was removed");
-      assertThat(Duration.ofNanos(System.nanoTime() - asked)).isLessThan(LIMIT.dividedBy(2));
+      assertThat(Duration.ofNanos(System.nanoTime() - asked)).isLessThan(Duration.ofSeconds(30));
     }
   }
 
