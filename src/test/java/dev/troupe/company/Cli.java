@@ -112,7 +112,10 @@ public final class Cli {
     return start(new ProcessBuilder(command));
   }
 
-  /** Executes a command in this JVM, for what is asked again and again; not one of {@code kv}. */
+  /**
+   * Executes a command in this JVM, for what is asked again and again. What bypasses picocli's
+   * writers is missing from the outcome: the bytes of {@code cat}, and all output of {@code kv}.
+   */
   public static Outcome execute(String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

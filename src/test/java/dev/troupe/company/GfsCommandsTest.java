@@ -126,7 +126,7 @@ class GfsCommandsTest {
     assertThat(gfs("rm", "/many/*").expect(2).err()).contains("/many/m is a folder");
     assertThat(gfs("ls", "/many").expect(0).out()).doesNotContain("/many/a").hasLineCount(41);
     gfs("undelete", "/many/a7").expect(0);
-    assertThat(gfs("cat", "/many/a7").expect(0).out()).isEqualTo("first 7");
+    assertThat(cluster.run("gfs", "cat", "/many/a7").expect(0).out()).isEqualTo("first 7");
     assertThat(TestCluster.json(gfs("rm", "--json", "-rf", "/many/*").expect(0)).path("deleted"))
         .hasSize(42);
     assertThat(gfs("ls", "/many").expect(0).out()).isEmpty();
