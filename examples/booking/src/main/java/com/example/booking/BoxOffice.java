@@ -1,6 +1,7 @@
 package com.example.booking;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.CompletionException;
@@ -10,28 +11,42 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A node of the application. It takes commands from its standard input. */
 public final class BoxOffice {
-  private static final String USAGE = "book CUSTOMER SEAT... | seat SEAT | account CUSTOMER";
+  private static final String USAGE =
+      "book CUSTOMER SEAT... | hold CUSTOMER SEAT SECONDS | holder SEAT | seat SEAT | account CUSTOMER";
 
   private BoxOffice() {}
 
   public static void main(String[] arguments) {
-    Bookings bookings = new Bookings(ActorSystem.create(Behaviors.empty(), "booking"));
+    ActorSystem<?> system = ActorSystem.create(Behaviors.empty(), "booking");
+    Bookings bookings = new Bookings(system);
+    Sales sales = new Sales(system, bookings);
     Scanner lines = new Scanner(System.in, StandardCharsets.UTF_8);
     while (lines.hasNextLine()) {
-      System.out.println(answer(bookings, List.of(lines.nextLine().strip().split("\\s+"))));
+      List<String> words = List.of(lines.nextLine().strip().split("\\s+"));
+      System.out.println(answer(bookings, sales, words));
     }
   }
 
-  private static String answer(Bookings bookings, List<String> words) {
+  private static String answer(Bookings bookings, Sales sales, List<String> words) {
     if (words.size() < 2) {
       return USAGE;
     }
     return switch (words.get(0)) {
-      case "book" -> await(bookings.book(words.get(1), words.subList(2, words.size())));
+      case "book" -> await(sales.book(words.get(1), words.subList(2, words.size())));
+      case "hold" -> hold(sales, words);
+      case "holder" -> await(sales.holderOf(words.get(1)));
       case "seat" -> await(bookings.seat(words.get(1)));
       case "account" -> await(bookings.account(words.get(1)));
       default -> USAGE;
     };
+  }
+
+  private static String hold(Sales sales, List<String> words) {
+    if (words.size() != 4 || !words.get(3).matches("\\d{1,9}")) {
+      return USAGE;
+    }
+    Duration time = Duration.ofSeconds(Long.parseLong(words.get(3)));
+    return await(sales.hold(words.get(1), words.get(2), time));
   }
 
   private static String await(CompletionStage<?> result) {

@@ -1,4 +1,4 @@
 package com.example.booking;
 
-/** application.conf binds Jackson to this: for the entities' states, and for their changes. */
+/** application.conf binds Jackson to this: for all states, changes and requests. */
 interface Json {}
