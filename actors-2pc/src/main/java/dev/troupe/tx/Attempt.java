@@ -28,6 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,19 +63,26 @@ final class Attempt implements Transaction {
    */
   private final CompletableFuture<Void> answered = new CompletableFuture<>();
 
-  private final BodyStages stages = new BodyStages();
+  private final BodyStages stages;
 
   private int unanswered = 1;
   private long bytes;
   private boolean closed;
   private boolean committing;
-  private boolean cancelled;
+  private volatile boolean cancelled;
   private volatile boolean bodyHasEnded;
 
   /** The first of an entity. It holds even if the body catches it, or does not wait for it. */
   private TxException refusal;
 
-  Attempt(SiteCalls calls, TxId id, long deadline) {
+  Attempt(SiteCalls calls, TxId id, long deadline, Executor later) {
+    this.stages =
+        new BodyStages(
+            task -> {
+              if (!cancelled) {
+                later.execute(task);
+              }
+            });
     this.calls = calls;
     this.id = id;
     this.deadline = deadline;

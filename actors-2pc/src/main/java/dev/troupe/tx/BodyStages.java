@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * The stages of one attempt's calls, and all that its body derives from them. They belong to the
@@ -19,10 +20,17 @@ import java.util.concurrent.CompletionStage;
 final class BodyStages {
 
   private final class Stage<T> extends CompletableFuture<T> {
+    /** What it was derived from. After its end, only if it has failed with that one's failure. */
     private volatile Stage<?> source;
 
     /** Another stage gets its failure. */
     private volatile boolean followed;
+
+    /** A future that is not seen here may get its failure, and handle it. */
+    private volatile boolean handedOut;
+
+    /** It was open at the body's end, so the body's result has not depended on it. */
+    private boolean leftBehind;
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
@@ -36,8 +44,17 @@ final class BodyStages {
     /** The JDK calls this on a stage that is composed or combined with another. */
     @Override
     public CompletableFuture<T> toCompletableFuture() {
-      followed = true;
+      handedOut = true;
       return this;
+    }
+
+    /** Whether the body may have handled its failure, or the same of its source, out of sight. */
+    boolean mayBeHandled() {
+      Stage<?> stage = this;
+      while (stage != null && (!stage.handedOut || stage.leftBehind)) {
+        stage = stage.source;
+      }
+      return stage != null;
     }
   }
 
@@ -46,6 +63,15 @@ final class BodyStages {
 
   private final List<Stage<?>> failed = new ArrayList<>();
   private final Set<Throwable> caught = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final Executor later;
+  private boolean bodyHasEnded;
+  private boolean cancelled;
+
+  /** {@code later} runs a task after a moment, unless the attempt has ended. */
+  BodyStages(Executor later) {
+    this.later = later;
+  }
 
   /** The stage that the body gets for a call. */
   <T> CompletionStage<T> of(CompletionStage<T> call) {
@@ -69,8 +95,18 @@ final class BodyStages {
   /** Completes once no stage is left; fails with the first failure that nobody has looked at. */
   CompletableFuture<Void> ended() {
     CompletableFuture<Void> end = new CompletableFuture<>();
+    noteEndOfBody();
     await(end);
     return end;
+  }
+
+  private synchronized void noteEndOfBody() {
+    bodyHasEnded = true;
+    for (CompletableFuture<?> next : open) {
+      if (next instanceof Stage<?> stage) {
+        stage.leftBehind = !stage.isDone();
+      }
+    }
   }
 
   private void await(CompletableFuture<Void> end) {
@@ -78,13 +114,31 @@ final class BodyStages {
       CompletableFuture<Void> done = watched(next.get());
       if (!done.isDone()) {
         var unused = done.whenComplete((none, failure) -> await(end));
+        if (next.get() instanceof Stage<?> stage) {
+          poll(stage, done);
+        }
         return;
       }
     }
     unseenFailure().ifPresentOrElse(end::completeExceptionally, () -> end.complete(null));
   }
 
+  /** The JDK tells no dependent when it completes a new stage whose source was complete. */
+  private void poll(Stage<?> stage, CompletableFuture<Void> done) {
+    later.execute(
+        () -> {
+          if (stage.isDone()) {
+            done.complete(null);
+          } else {
+            poll(stage, done);
+          }
+        });
+  }
+
   private synchronized void add(CompletableFuture<?> stage) {
+    if (stage instanceof Stage<?> own) {
+      own.leftBehind = bodyHasEnded;
+    }
     var unused = firstOpen(); // so that a long body keeps no old results
     open.add(stage);
   }
@@ -104,14 +158,22 @@ final class BodyStages {
       failed.add(stage);
     }
     if (stage.source != null) {
-      failureOf(stage.source).filter(it -> !own.equals(Optional.of(it))).ifPresent(caught::add);
-      stage.source = null;
+      cancelled |= stage.isCancelled();
+      Optional<Throwable> ofSource = failureOf(stage.source);
+      if (ofSource.isEmpty() || !ofSource.equals(own)) {
+        ofSource.ifPresent(caught::add);
+        stage.source = null;
+      }
     }
   }
 
   private synchronized Optional<Throwable> unseenFailure() {
+    if (cancelled) {
+      return Optional.of(
+          new IllegalStateException("a stage of the transaction was cancelled before its end"));
+    }
     return failed.stream()
-        .filter(stage -> !stage.followed)
+        .filter(stage -> !stage.followed && !stage.mayBeHandled())
         .flatMap(stage -> failureOf(stage).stream())
         .filter(failure -> !caught.contains(failure))
         .findFirst();

@@ -36,7 +36,7 @@ record Payload(int serializer, String manifest, byte[] bytes, Map<String, Long> 
             bytes.get().clone(),
             FieldSums.of(value));
     try {
-      RoundTrip.requireAlike(value, written.read(serialization));
+      RoundTrip.requireUsable(value, written.read(serialization));
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new IllegalArgumentException(
           value.getClass().getName() + " is refused: " + e.getMessage(), e.getCause());
@@ -52,7 +52,7 @@ record Payload(int serializer, String manifest, byte[] bytes, Map<String, Long> 
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
   <T> T open(Serialization serialization) {
     Object value = read(serialization);
-    List<String> lost = sums.isEmpty() ? List.of() : FieldSums.lost(sums, FieldSums.of(value));
+    List<String> lost = FieldSums.lostIn(value, sums);
     if (!lost.isEmpty() && !isMigrated(serialization, value)) {
       throw new IllegalStateException(
           ("this version loses or alters %s when it reads '%s' (to rename or drop a field, give"

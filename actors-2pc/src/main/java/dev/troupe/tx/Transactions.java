@@ -29,6 +29,8 @@ import org.apache.pekko.actor.typed.Props;
 public final class Transactions {
   private static final long FIRST_BACKOFF_NANOS = 4_000_000;
 
+  private static final Duration MOMENT = Duration.ofMillis(10);
+
   private final ActorSystem<?> system;
   private final TxSetup setup;
   private final SiteCalls calls;
@@ -81,7 +83,7 @@ public final class Transactions {
   public <T> CompletionStage<T> run(Function<Transaction, CompletionStage<T>> body) {
     return retried(
         (id, deadline) -> {
-          Attempt attempt = new Attempt(calls, id, deadline);
+          Attempt attempt = new Attempt(calls, id, deadline, this::afterAMoment);
           Supplier<String> late =
               () ->
                   attempt.hasBodyEnded()
@@ -147,6 +149,10 @@ public final class Transactions {
           .ask(site, deadline, Granted.class, caller -> new ReadAt(caller, timestamp, range))
           .thenApply(granted -> SiteCalls.copy(granted.rows()));
     };
+  }
+
+  private void afterAMoment(Runnable task) {
+    system.scheduler().scheduleOnce(MOMENT, task, system.executionContext());
   }
 
   /** A request that is late tells which site is, so the body's own limit comes after that. */

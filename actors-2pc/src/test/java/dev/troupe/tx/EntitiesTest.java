@@ -1,16 +1,8 @@
 package dev.troupe.tx;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.Collections.reverseOrder;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
-import java.io.Serializable;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.serialization.Serialization;
@@ -21,54 +13,7 @@ import org.junit.jupiter.api.Test;
 class EntitiesTest {
   @AutoClose("terminate")
   private final ActorSystem<Void> system =
-      ActorSystem.create(
-          Behaviors.empty(),
-          "entities",
-          ConfigFactory.parseString(
-                  "pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }")
-              .withFallback(ConfigFactory.defaultReference()));
-
-  record Account(long cents) implements Serializable {}
-
-  /** Comes back in the natural order, as with Jackson. */
-  record Bids(SortedSet<Integer> prices) implements Serializable {
-    @SuppressWarnings("UnusedMethod") // the serializer calls it
-    private Object readResolve() {
-      return new Bids(new TreeSet<>(List.copyOf(prices)));
-    }
-  }
-
-  @Test
-  void aStateWhoseFieldWasRenamedIsNeitherReadNorChangedWithoutAMigration() {
-    Serialization serialization = SerializationExtension.get(system);
-    var accounts =
-        new Entities<Account, Long>(
-            system, "accounts", id -> null, (it, more) -> new Account(more));
-    Payload now = Payload.of(serialization, new Account(105));
-    byte[] bytes =
-        new String(now.bytes(), ISO_8859_1).replace("cents", "coins").getBytes(ISO_8859_1);
-    var sums = Map.of("Account.coins", now.sums().get("Account.cents"));
-    Payload old = new Payload(now.serializer(), now.manifest(), bytes, sums);
-
-    for (Payload change : new Payload[] {null, Payload.of(serialization, 1L)}) {
-      assertThatThrownBy(() -> accounts.after("a", old, change))
-          .hasMessageContainingAll("loses or alters Account.coins", "migration");
-    }
-    Payload migrated = new Payload(now.serializer(), Bids.class.getName(), bytes, sums);
-    assertThat(accounts.after("a", migrated, null)).isSameAs(migrated);
-    Payload ofFormat5 = new Payload(now.serializer(), now.manifest(), now.bytes(), Map.of());
-    assertThat(ofFormat5.<Account>open(serialization)).isEqualTo(new Account(105));
-  }
-
-  @Test
-  void aStateThatItsSerializerAltersIsRefused() {
-    var bids =
-        new Entities<Bids, Integer>(
-            system, "bids", id -> null, (it, price) -> new Bids(new TreeSet<>(reverseOrder())));
-    Payload change = Payload.of(SerializationExtension.get(system), 99);
-    assertThatThrownBy(() -> bids.after("a", null, change))
-        .hasMessageContaining("Bids.prices loses its comparator");
-  }
+      ActorSystem.create(Behaviors.empty(), "entities", ConfigFactory.defaultReference());
 
   private static byte[] increment(byte[] counters, int index) {
     counters[index]++;

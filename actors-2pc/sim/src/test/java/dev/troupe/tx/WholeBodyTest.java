@@ -85,6 +85,70 @@ class WholeBodyTest extends TxScene {
     assertBoth("+");
   }
 
+  @Test
+  void aFailureThatIsLeftToAnotherFutureAbortsIt() {
+    List<Consumer<CompletionStage<Void>>> slips =
+        List.of(
+            CompletionStage::toCompletableFuture,
+            credit -> CompletableFuture.allOf(credit.toCompletableFuture()),
+            credit -> CompletableFuture.completedFuture(0).thenCompose(none -> credit));
+    for (var slip : slips) {
+      var result = markXAnd(tx -> slip.accept(failing(tx)));
+      assertThatThrownBy(() -> world.await(result)).cause().hasMessage("no credit");
+      assertBoth("");
+    }
+  }
+
+  @Test
+  void aCancelledStageAbortsIt() {
+    var result =
+        markXAnd(
+            tx ->
+                readY(tx)
+                    .thenRun(() -> tx.put(world.b, "y", MARK))
+                    .toCompletableFuture()
+                    .cancel(false));
+    assertThatThrownBy(() -> world.await(result)).cause().hasMessageContaining("was cancelled");
+    assertBoth("");
+  }
+
+  @Test
+  void aFailureThatIsHandledBehindAnAllOfMayHaveASideBranch() {
+    world.await(
+        run(
+            tx -> {
+              CompletableFuture<Void> failed = failing(tx).toCompletableFuture();
+              failed.whenComplete((none, failure) -> {});
+              return CompletableFuture.allOf(failed)
+                  .exceptionallyCompose(failure -> mark(tx, world.b, "y"))
+                  .thenCompose(done -> mark(tx, world.a, "x"));
+            }));
+    assertBoth("+");
+  }
+
+  @Test
+  void aBodyMayEndInsideAFunctionOnACompleteStage() {
+    List<CompletionStage<?>> reads = new ArrayList<>();
+    CompletableFuture<Void> bridge = new CompletableFuture<>();
+    var result =
+        run(
+            tx -> {
+              reads.add(mark(tx, world.b, "y"));
+              reads.add(mark(tx, world.a, "x"));
+              return bridge;
+            });
+    pass(200);
+    assertThat(reads).allMatch(read -> read.toCompletableFuture().isDone());
+    world.on(
+        TxWorld.CLIENT,
+        () -> {
+          reads.get(0).thenRun(() -> bridge.complete(null));
+          return CompletableFuture.completedFuture(true);
+        });
+    world.await(result);
+    assertBoth("+");
+  }
+
   private CompletionStage<Void> failing(Transaction tx) {
     return readY(tx)
         .thenRun(

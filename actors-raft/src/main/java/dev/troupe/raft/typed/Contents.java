@@ -1,6 +1,8 @@
 package dev.troupe.raft.typed;
 
 import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,9 +12,11 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -22,14 +26,16 @@ import java.util.Spliterator;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * A container as a handler can observe it.
  *
+ * @param view the container, or the map that stands for it
  * @param elements of a map, its entries
  */
-record Contents(Object container, Kind kind, Collection<?> elements) {
+record Contents(Object container, Object view, Kind kind, Collection<?> elements) {
   enum Kind {
     MAP,
     SET,
@@ -49,14 +55,33 @@ record Contents(Object container, Kind kind, Collection<?> elements) {
         }
       };
 
+  /** An unbounded queue reports about {@link Integer#MAX_VALUE}. */
+  private static final int UNBOUNDED = 1 << 30;
+
+  /** How the bounded containers of Guava and of Commons Collections tell their capacity. */
+  private static final ClassValue<Optional<Method>> CAPACITY =
+      new ClassValue<>() {
+        @Override
+        protected Optional<Method> computeValue(Class<?> type) {
+          return Stream.of(type.getMethods())
+              .filter(it -> it.getName().matches("remainingCapacity|maxSize"))
+              .filter(it -> it.getParameterCount() == 0 && it.getReturnType() == int.class)
+              .filter(it -> Modifier.isPublic(it.getDeclaringClass().getModifiers()))
+              .min(Comparator.comparing(Method::getName));
+        }
+      };
+
+  /** So many keys are tried in another case. */
+  private static final int TRIED_KEYS = 8;
+
   static Contents of(Object container) {
     Object view = Shape.of(container.getClass()).contents(container);
     if (view instanceof Map<?, ?> map) {
-      return new Contents(container, Kind.MAP, map.entrySet());
+      return new Contents(container, view, Kind.MAP, map.entrySet());
     } else if (view instanceof Collection<?> all) {
-      return new Contents(container, all instanceof Set<?> ? Kind.SET : Kind.SEQUENCE, all);
+      return new Contents(container, view, all instanceof Set<?> ? Kind.SET : Kind.SEQUENCE, all);
     } else if (view instanceof Optional<?> optional) {
-      return new Contents(container, Kind.OPTION, optional.stream().toList());
+      return new Contents(container, view, Kind.OPTION, optional.stream().toList());
     }
     List<Object> all = new ArrayList<>();
     if (view instanceof Iterable<?> iterable) {
@@ -65,11 +90,11 @@ record Contents(Object container, Kind kind, Collection<?> elements) {
       CollectionConverters.asJava(scala.iterator()).forEachRemaining(all::add);
     } else {
       IntStream.range(0, Array.getLength(view)).forEach(at -> all.add(Array.get(view, at)));
-      return new Contents(container, Kind.ARRAY, all);
+      return new Contents(container, view, Kind.ARRAY, all);
     }
     boolean ordered =
         view instanceof scala.collection.Seq<?> || view instanceof scala.collection.SortedOps<?, ?>;
-    return new Contents(container, ordered ? Kind.SEQUENCE : Kind.SET, all);
+    return new Contents(container, view, ordered ? Kind.SEQUENCE : Kind.SET, all);
   }
 
   /** Whether its class promises an order. A spliterator tells that through a wrapper too. */
@@ -82,12 +107,18 @@ record Contents(Object container, Kind kind, Collection<?> elements) {
         || keysAre(Spliterator.ORDERED)
         || container instanceof Queue<?>
         || container instanceof scala.collection.Seq<?>
+        || container instanceof scala.collection.SeqMap<?, ?>
         || container instanceof scala.collection.SortedOps<?, ?>;
   }
 
   boolean mayBeKeysOfLinkedMap() {
+    return isSetWithoutChosenOrder() && !(container instanceof EnumSet<?>);
+  }
+
+  boolean isSetWithoutChosenOrder() {
     return kind == Kind.SET
-        && !(container instanceof LinkedHashSet<?> || container instanceof EnumSet<?>)
+        && !(container instanceof LinkedHashSet<?>
+            || container instanceof scala.collection.SeqMap<?, ?>)
         && !(container instanceof SortedSet<?> || isSorted());
   }
 
@@ -97,7 +128,37 @@ record Contents(Object container, Kind kind, Collection<?> elements) {
     return Objects.equals(own.map(Contents::originOf), others.map(Contents::originOf))
         && (container instanceof IdentityHashMap<?, ?>)
             == (other.container instanceof IdentityHashMap<?, ?>)
-        && ordersByAccess() == other.ordersByAccess();
+        && ordersByAccess() == other.ordersByAccess()
+        && treatsCaseAs(other);
+  }
+
+  /** A hash table can ignore case without a comparator, so only a lookup tells it. */
+  private boolean treatsCaseAs(Contents other) {
+    if (container.getClass().getClassLoader() == null
+        || container.getClass() == other.container.getClass()
+        || kind != other.kind
+        || kind == Kind.SEQUENCE
+        || keys().isEmpty()
+        || other.keys().isEmpty()) {
+      return true;
+    }
+    Collection<?> own = keys().orElseThrow();
+    Collection<?> others = other.keys().orElseThrow();
+    return own.stream()
+        .limit(TRIED_KEYS)
+        .flatMap(key -> key instanceof String text ? Stream.of(text) : Stream.empty())
+        .flatMap(key -> Stream.of(key.toUpperCase(Locale.ROOT), key.toLowerCase(Locale.ROOT)))
+        .allMatch(key -> own.contains(key) == others.contains(key));
+  }
+
+  /** Empty unless it is bounded. */
+  OptionalInt capacity() {
+    return CAPACITY
+        .get(container.getClass())
+        .map(method -> (Integer) Shape.invoke(method, container))
+        .filter(capacity -> capacity < UNBOUNDED)
+        .map(OptionalInt::of)
+        .orElse(OptionalInt.empty());
   }
 
   /** Whether an element that is added would be taken, and get the same place. */
@@ -115,7 +176,7 @@ record Contents(Object container, Kind kind, Collection<?> elements) {
   /** Empty for the natural order. */
   Optional<Comparator<?>> comparator() {
     Comparator<?> comparator = null;
-    if (container instanceof SortedMap<?, ?> map) {
+    if (view instanceof SortedMap<?, ?> map) {
       comparator = map.comparator();
     } else if (container instanceof SortedSet<?> set) {
       comparator = set.comparator();
@@ -137,7 +198,7 @@ record Contents(Object container, Kind kind, Collection<?> elements) {
   }
 
   private boolean isSorted() {
-    return container instanceof SortedMap<?, ?>
+    return view instanceof SortedMap<?, ?>
         || container instanceof PriorityQueue<?>
         || container instanceof PriorityBlockingQueue<?>
         || container instanceof EnumMap<?, ?>
@@ -149,7 +210,7 @@ record Contents(Object container, Kind kind, Collection<?> elements) {
   }
 
   private Optional<Collection<?>> keys() {
-    if (container instanceof Map<?, ?> map) {
+    if (view instanceof Map<?, ?> map) {
       return Optional.of(map.keySet());
     }
     return container instanceof Collection<?> all ? Optional.of(all) : Optional.empty();

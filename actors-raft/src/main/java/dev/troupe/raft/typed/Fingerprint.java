@@ -34,6 +34,9 @@ final class Fingerprint {
   static final long SUM_BITS = 0xFFFF_FFFFL;
   static final long NO_BITS = 0;
 
+  /** Stands before each field of a path. */
+  static final String STEP = "/";
+
   /** A cycle ends here too. */
   private static final int DEEPEST = 200;
 
@@ -50,6 +53,7 @@ final class Fingerprint {
   private final Optional<SortedMap<String, Long>> byField;
   private String field = "the state";
   private Observer observer; // null for most readings
+  private boolean namesPaths;
   private int depth;
   private long values;
   private long sumOfValues;
@@ -77,8 +81,19 @@ final class Fingerprint {
 
   /** Sums the plain values below each field, to find what a serializer has dropped. */
   static SortedMap<String, Long> byField(Object state) {
+    return sums(state, false);
+  }
+
+  /** Likewise, but apart for each path of fields that leads to the values. */
+  static SortedMap<String, Long> byPath(Object state) {
+    return sums(state, true);
+  }
+
+  private static SortedMap<String, Long> sums(Object state, boolean namesPaths) {
     SortedMap<String, Long> sums = new TreeMap<>();
-    boolean whole = new Fingerprint(true, Optional.of(sums)).of(state, Object.class).isPresent();
+    Fingerprint reading = new Fingerprint(true, Optional.of(sums));
+    reading.namesPaths = namesPaths;
+    boolean whole = reading.of(state, Object.class).isPresent();
     sums.values().removeIf(sum -> sum == 0 || !whole);
     return sums;
   }
@@ -192,7 +207,7 @@ final class Fingerprint {
     long sum = raw(declared) == value.getClass() ? 1 : mix(shape.nameHash());
     long place = 0;
     for (Shape.Part part : shape.parts(value)) {
-      field = part.name();
+      field = namesPaths ? outer + STEP + part.name() : part.name();
       long hash = hash(part.read().apply(value), part.type());
       place++;
       sum += hash == 0 ? 0 : mix(hash + mix(place));

@@ -124,7 +124,8 @@ final class Handlers<S> {
         order.repeats() ? order.delayMillis() : 0,
         Tagged.of(Tagged.COMMAND, bytes),
         command.fingerprint(),
-        codec.manifest(value));
+        codec.manifest(value),
+        FieldSums.of(value));
   }
 
   /** Says why this version would not run a snapshot's timer as it was started. */
@@ -132,10 +133,14 @@ final class Handlers<S> {
     String subject = "the command of the timer '" + timer.key() + "'";
     try {
       Request<S> command = read(timer.command(), Tagged.COMMAND);
-      return command.fingerprint() == timer.fingerprint()
+      List<String> lost = FieldSums.lostIn(command.value(), timer.sums());
+      return lost.isEmpty()
+              || command.fingerprint() == timer.fingerprint()
               || !timer.manifest().equals(codec.manifest(command.value()))
           ? Optional.empty()
-          : Optional.of(subject + " is read with other values (give its serializer a migration)");
+          : Optional.of(
+              "%s loses or alters %s (give its serializer a migration)"
+                  .formatted(subject, String.join(", ", lost)));
     } catch (IllegalArgumentException | LinkageError e) {
       return Optional.of(subject + " is unknown: " + e.getMessage());
     }

@@ -58,10 +58,12 @@ public final class RoundTrip {
   }
 
   private final Use use;
+  private final boolean onlyCopiesAreUsed;
   private Optional<Boolean> inPlace = Optional.empty();
   private int depth;
 
-  private RoundTrip(Use use) {
+  private RoundTrip(Use use, boolean onlyCopiesAreUsed) {
+    this.onlyCopiesAreUsed = onlyCopiesAreUsed;
     this.use = use;
   }
 
@@ -71,9 +73,21 @@ public final class RoundTrip {
   }
 
   static void requireAlike(Object value, Object copy, Use use) {
+    new RoundTrip(use, false).require(value, copy);
+  }
+
+  /**
+   * Likewise for a value of which only copies are ever used. No restart changes how those behave,
+   * so a set may lose an order that nobody has chosen, as an {@code EnumSet} has.
+   */
+  public static void requireUsable(Object value, Object copy) {
+    new RoundTrip(Use.KEPT, true).require(value, copy);
+  }
+
+  private void require(Object value, Object copy) {
     Optional<String> difference;
     try {
-      difference = new RoundTrip(use).compare(value, copy, new Place("the value", use.declared()));
+      difference = compare(value, copy, new Place("the value", use.declared()));
     } catch (TooDeep e) {
       return; // its fingerprint has the same gap, of which the log warns
     } catch (RuntimeException e) {
@@ -157,6 +171,8 @@ public final class RoundTrip {
     } else if (!value.findsKeysAs(copy)) {
       return place.differs(
           "loses its comparator, or its own way to find or order keys (use the natural order)");
+    } else if (!value.capacity().equals(copy.capacity())) {
+      return place.differs("loses its capacity (keep the limit in a field of its own)");
     } else if (value.elements().size() != copy.elements().size()) {
       return becomes(value.container(), copy.container(), place);
     }
@@ -164,7 +180,8 @@ public final class RoundTrip {
     boolean ordered =
         value.elements().size() > 1
             && value.isOrdered()
-            && !(use.isReply() && value.mayBeKeysOfLinkedMap());
+            && !(use.isReply() && value.mayBeKeysOfLinkedMap())
+            && !(onlyCopiesAreUsed && value.isSetWithoutChosenOrder());
     if (ordered && !copy.isOrdered()) {
       return place.differs(
           "loses its order in a %s (declare it with its class, or as a list)"

@@ -144,7 +144,7 @@ final class Shape {
     return Stream.concat(Stream.of(type), direct.flatMap(Shape::supertypes));
   }
 
-  private static Object invoke(Method method, Object value) {
+  static Object invoke(Method method, Object value) {
     try {
       return method.invoke(value);
     } catch (ReflectiveOperationException e) {

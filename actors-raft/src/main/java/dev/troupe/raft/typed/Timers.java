@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The running timers of a behavior, which are part of its replicated state. */
@@ -22,10 +23,17 @@ final class Timers {
    * @param due in log time
    * @param period the delay between firings; 0 for a single one
    * @param command as a caller would frame it
-   * @param fingerprint of the command, which with its {@code manifest} shows a later misreading
+   * @param fingerprint of the command
+   * @param sums its {@link FieldSums}, which with its {@code manifest} show a later misreading
    */
   record Timer(
-      String key, long due, long period, byte[] command, int fingerprint, String manifest) {
+      String key,
+      long due,
+      long period,
+      byte[] command,
+      int fingerprint,
+      String manifest,
+      Map<String, Long> sums) {
     /** Logs keep it, as they do a {@link Fingerprint}. */
     long hash() {
       long hash = Fingerprint.mix(Fingerprint.mix(key.hashCode() + 1L) + due);
@@ -78,7 +86,8 @@ final class Timers {
                         it.period(),
                         it.command(),
                         it.fingerprint(),
-                        it.manifest())));
+                        it.manifest(),
+                        it.sums())));
   }
 
   Timer first() {
@@ -118,6 +127,11 @@ final class Timers {
       out.write(timer.command());
       out.writeInt(timer.fingerprint());
       out.writeUTF(timer.manifest());
+      out.writeInt(timer.sums().size());
+      for (var sum : timer.sums().entrySet()) {
+        out.writeUTF(sum.getKey());
+        out.writeLong(sum.getValue());
+      }
     }
   }
 
@@ -131,8 +145,17 @@ final class Timers {
               in.readLong(),
               in.readNBytes(in.readInt()),
               in.readInt(),
-              in.readUTF()));
+              in.readUTF(),
+              readSums(in)));
     }
     return all;
+  }
+
+  private static Map<String, Long> readSums(DataInputStream in) throws IOException {
+    Map<String, Long> sums = new TreeMap<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      sums.put(in.readUTF(), in.readLong());
+    }
+    return sums;
   }
 }

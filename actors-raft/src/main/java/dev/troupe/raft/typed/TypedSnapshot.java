@@ -113,7 +113,7 @@ final class TypedSnapshot {
 
   /** Says how this version's reading of the state may differ from what was written. */
   Optional<String> difference(RaftBehavior<?> behavior, Codec codec, Object restored) {
-    List<String> lost = sums.isEmpty() ? List.of() : FieldSums.lost(sums, FieldSums.of(restored));
+    List<String> lost = FieldSums.lostIn(restored, sums);
     if (!lost.isEmpty() && manifest.equals(codec.manifest(restored))) {
       return Optional.of(
           ("this version loses or alters %s when it reads the snapshot (to rename or drop a field,"

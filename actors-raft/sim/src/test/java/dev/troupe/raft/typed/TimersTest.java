@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.function.Function;
 import org.apache.pekko.actor.ActorSystem;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -89,12 +91,27 @@ class TimersTest {
     log.commit(leader, 0, new Add(2), once("\ud800", new Times(3), 10));
     byte[] snapshot = MachineLog.snapshot(leader);
     var restored = log.restored(TIMED, snapshot);
+    assertThat(restored.timers().first().sums()).isEqualTo(FieldSums.of(new Times(3)));
     log.commit(restored, 10);
     assertThat(log.replayed(TIMED).state()).isEqualTo(6);
     assertThat(MachineLog.snapshot(restored)).as("format 5 reads it").startsWith(2);
     assertThatThrownBy(() -> log.restored(Counter.OLD, snapshot))
         .isInstanceOf(Diverged.class)
         .hasMessageContainingAll("the command of the timer", "is unknown");
+  }
+
+  @Test
+  void aTimersCommandMayGainAFieldButNotLoseOne() {
+    var handlers = new Handlers<>(TIMED, codec);
+    Later now = once("a", new Add(1), 10);
+    Function<Map<String, Long>, Timers.Timer> startedWith =
+        sums -> new Timers.Timer("a", 1, 0, log.frame(now), 0, codec.manifest(now), sums);
+    Map<String, Long> before = FieldSums.of(now);
+    assertThat(before.remove("Later.key")).isNotNull();
+    assertThat(handlers.misreading(startedWith.apply(before))).isEmpty();
+    before.put("Later.hall", 7L);
+    assertThat(handlers.misreading(startedWith.apply(before)).orElseThrow())
+        .contains("loses or alters Later.hall");
   }
 
   @Test
@@ -142,7 +159,7 @@ class TimersTest {
   void theStoredFormsStay() {
     assertThat(HexFormat.of().formatHex(new Firing("a", new byte[] {1}).frame()))
         .isEqualTo("0600000000ffffffff00000001006101");
-    assertThat(new Timers.Timer("a", 10, 5, new byte[0], 7, "").hash())
+    assertThat(new Timers.Timer("a", 10, 5, new byte[0], 7, "", Map.of()).hash())
         .isEqualTo(0x4618a69d199c7f70L);
   }
 }
