@@ -12,12 +12,19 @@ import dev.troupe.mapreduce.pipeline.Inputs;
 import dev.troupe.mapreduce.pipeline.Output;
 import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.pipeline.Table;
+import java.io.Serializable;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -217,6 +224,156 @@ class FieldsTest {
     assertThat(warningsOf(in -> in.lines().filter(word -> seen.add(word)).write(TEXT))).hasSize(1);
     assertThat(warningsOf(in -> in.lines().map(word -> last[0] + seen.size()).write(TEXT)))
         .isEmpty();
+  }
+
+  static final class Singleton implements Pipeline {
+    static final class Config {
+      static Config one;
+      long least;
+
+      static Config get() {
+        if (one == null) {
+          one = new Config();
+        }
+        return one;
+      }
+    }
+
+    @Override
+    public Output define(Inputs in) {
+      Config.get().least = in.parameters().get("least", 0);
+      return in.lines().filter(word -> word.length() >= Config.get().least).write(TEXT);
+    }
+  }
+
+  static final class PerThread implements Pipeline {
+    static final ThreadLocal<Integer> SHORTEST = ThreadLocal.withInitial(() -> 0);
+
+    @Override
+    public Output define(Inputs in) {
+      SHORTEST.set(3);
+      return in.lines().filter(word -> word.length() >= SHORTEST.get()).write(TEXT);
+    }
+  }
+
+  static final class Property implements Pipeline {
+    @Override
+    public Output define(Inputs in) {
+      System.setProperty("words.least", "3");
+      return in.lines().filter(word -> word.length() >= Long.getLong("words.least", 0)).write(TEXT);
+    }
+  }
+
+  @Test
+  void otherStateOfTheJvmIsRefusedEachTime() {
+    for (int run = 0; run < 2; run++) {
+      assertRefused(new Singleton(), "get().least = in.", "static field one");
+      assertRefused(new PerThread(), "SHORTEST.set", "static field SHORTEST");
+      assertRefused(new Property(), "System.setProperty", "system property words.least");
+    }
+  }
+
+  static final class Defaults implements Pipeline {
+    @Override
+    public Output define(Inputs in) {
+      if (in.parameters().asMap().containsKey("utc")) {
+        Locale.setDefault(Locale.ROOT);
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+        System.getProperties().setProperty("words.zone", "UTC");
+      }
+      return in.lines().write(TEXT);
+    }
+  }
+
+  @Test
+  void aSettingThatFunctionsMayReadGivesAWarning() {
+    assertWarned(new Defaults(), "Locale.setDefault", "TimeZone.setDefault", "words.zone");
+    assertWarned(
+        in -> {
+          Lazy.get().wanted.add("a");
+          return in.lines().filter(word -> Lazy.get().wanted.contains(word)).write(TEXT);
+        },
+        "wanted.add");
+  }
+
+  static final class Lazy {
+    static Lazy only;
+    final Set<String> wanted = new HashSet<>();
+
+    static Lazy get() {
+      if (only == null) {
+        only = new Lazy();
+      }
+      return only;
+    }
+  }
+
+  static final class Remembers implements Pipeline {
+    static final Map<String, String> FIRST = new HashMap<>();
+    private final List<String> all = new ArrayList<>();
+
+    @Override
+    public Output define(Inputs in) {
+      return in.lines()
+          .filter(word -> all.add(word))
+          .filter(word -> FIRST.putIfAbsent(word, word) == null)
+          .write(TEXT);
+    }
+  }
+
+  static final class Tally implements Serializable {
+    long rows;
+
+    long count() {
+      return ++rows;
+    }
+  }
+
+  @Test
+  void soDoesAnyContainerThatFunctionsChange() {
+    Map<String, Integer> seen = new HashMap<>();
+    Map<String, List<String>> groups = Map.of("a", new ArrayList<>());
+    Queue<String> ids = new ArrayDeque<>(WORDS);
+    StringBuilder text = new StringBuilder(">");
+    Tally tally = new Tally();
+    assertWarned(
+        in ->
+            in.lines().filter(w -> seen.putIfAbsent(w, w.length() > 1 ? 1 : 0) == null).write(TEXT),
+        "putIfAbsent");
+    assertWarned(in -> in.lines().filter(w -> groups.get(w).add(w + 1)).write(TEXT), "groups.get");
+    assertWarned(in -> in.lines().map(w -> w + ids.poll()).write(TEXT), "ids.poll");
+    assertWarned(in -> in.lines().filter(ids::offer).write(TEXT), "ids::offer");
+    assertWarned(in -> in.lines().map(w -> text.append(w).toString()).write(TEXT), "text.append");
+    assertWarned(in -> in.lines().map(w -> tally.count()).write(TEXT), "++rows");
+    assertWarned(new Remembers(), "all.add", "FIRST.putIfAbsent");
+  }
+
+  @Test
+  void aCacheStillRunsAndAFunctionMayFillItsOwnList() {
+    Map<String, Integer> memo = new HashMap<>();
+    Pipeline caches =
+        in -> in.lines().map(w -> memo.computeIfAbsent(w, String::length)).write(TEXT);
+    assertThat(InMemory.run(caches, WORDS)).containsExactly(1, 2, 3);
+    List<String> known = new ArrayList<>(WORDS);
+    assertWarned(
+        in ->
+            in.lines()
+                .map(
+                    word -> {
+                      List<String> own = new ArrayList<>();
+                      own.add(known.get(0));
+                      return word + own;
+                    })
+                .write(TEXT));
+  }
+
+  /** There is one warning for each of these lines. */
+  private static void assertWarned(Pipeline pipeline, String... code) {
+    List<String> warnings = warningsOf(pipeline);
+    assertThat(warnings).hasSameSizeAs(code);
+    for (int i = 0; i < code.length; i++) {
+      assertThat(SourceLines.named(warnings.get(i))).contains(code[i]);
+    }
   }
 
   private static List<String> warningsOf(Pipeline pipeline) {

@@ -27,8 +27,19 @@ final class ContentHash {
   }
 
   static long of(Object value, UserClasses classes) {
+    return new ContentHash(classes).hashOrZero(value);
+  }
+
+  /** Whether the value is, or has within it, an object of this class of the user's. */
+  static boolean holds(Object value, Class<?> type, UserClasses classes) {
+    ContentHash content = new ContentHash(classes);
+    content.hashOrZero(value);
+    return content.seen.stream().anyMatch(type::isInstance);
+  }
+
+  private long hashOrZero(Object value) {
     try {
-      return new ContentHash(classes).hash(value, 0);
+      return hash(value, 0);
     } catch (IllegalAccessException | RuntimeException | LinkageError unreadable) {
       return 0;
     }
@@ -63,6 +74,8 @@ final class ContentHash {
       return Arrays.asList(array);
     } else if (value instanceof AtomicReference<?> reference) {
       return Collections.singleton(reference.get());
+    } else if (value instanceof ThreadLocal<?> local) {
+      return Collections.singleton(local.get());
     } else if (!classes.has(Type.getInternalName(value.getClass())) || value.getClass().isArray()) {
       return null;
     }

@@ -31,6 +31,7 @@ public final class Review {
   private final UserClasses classes;
   private final ReachableCode define;
   private final StaticFields staticFields;
+  private final JvmSettings settings = new JvmSettings();
   private final List<Unused> unused = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -101,6 +102,7 @@ public final class Review {
   /** Throws the user's mistake, or returns the plan with its warnings. */
   public ReviewedPlan of(Plan plan, Parameters parameters) {
     TaskCode tasks = new TaskCode(plan, pipeline, classes, warnings::add);
+    settings.check(define, tasks.code(), warnings::add);
     staticFields.check(tasks.code(), warnings::add);
     boolean needsMicroseconds =
         writesMicroseconds(plan.result(), parameters) && !tasks.truncatesTimes();

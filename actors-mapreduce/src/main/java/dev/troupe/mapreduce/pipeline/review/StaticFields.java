@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * Finds the static fields that a function would see with one value in a local run, and with another
@@ -25,10 +26,6 @@ final class StaticFields {
 
   private static final String ADVICE =
       "; a cluster's tasks do not see that. Leave out static, or use a local variable of define";
-
-  private static final Pattern CHANGING_METHOD =
-      Pattern.compile(
-          "(add|put|set|compute|merge|append|clear|remove|increment|decrement|getAnd|next).*");
 
   /** A second run in this JVM may set the same value, and so change nothing. */
   private static final ClassValue<Set<String>> REFUSED =
@@ -82,30 +79,81 @@ final class StaticFields {
       Use read = tasks.uses(field).findFirst().orElseThrow();
       List<Use> ofDefine = define.uses(field).filter(use -> !tasks.has(use.method())).toList();
       Optional<Use> assignment = ofDefine.stream().filter(Use::assigns).findFirst();
-      Use blamed = assignment.or(() -> ofDefine.stream().findFirst()).orElse(read);
+      Optional<Use> writer =
+          define
+              .uses()
+              .filter(use -> !tasks.has(use.method()) && writesInto(field, use, tasks))
+              .findFirst();
+      boolean configures = writer.filter(use -> isOnlyWriter(use, tasks)).isPresent();
+      Use blamed = assignment.or(() -> writer).or(() -> ofDefine.stream().findFirst()).orElse(read);
       String what =
           "the static field %s, which a function uses at %s"
               .formatted(field.getName(), read.site());
       Set<String> refused = REFUSED.get(field.getDeclaringClass());
       boolean changed =
           before.containsKey(field) && before.get(field) != ContentHash.of(value(field), classes);
-      if (changes(tasks, field)) { // a cache may be filled by both
-        if (isCounter(field.getType())) {
+      if (!configures && changes(tasks, field)) { // a cache may be filled by both
+        if (isCounter(field.getType()) || remembers(tasks, field)) {
           warnings.accept(
               "%s: a function changes the static field %s, so its value depends on which tasks share a JVM; %s"
                   .formatted(read.site(), field.getName(), Review.INSTEAD_OF_STATE));
-        } else if (changed && !ofDefine.isEmpty()) {
+        } else if (writer.isPresent() || (changed && !ofDefine.isEmpty())) {
           warnings.accept(blamed.site() + ": define changes " + what + ADVICE);
         }
-      } else if ((changed && !ofDefine.isEmpty())
+      } else if ((changed && (configures || !ofDefine.isEmpty()))
           || refused.contains(field.getName())
           || (assignment.isPresent() && hasLostItsFirstValue(field, tasks))) {
         refused.add(field.getName());
         throw blamed.site().mistake("the pipeline sets " + what + ADVICE);
-      } else if (changed || assignment.isPresent() || hasLostItsFirstValue(field, tasks)) {
+      } else if (changed
+          || writer.isPresent()
+          || assignment.isPresent()
+          || hasLostItsFirstValue(field, tasks)) {
         warnings.accept(blamed.site() + ": code outside the tasks can set " + what + ADVICE);
       }
     }
+  }
+
+  /** Whether this seems to change what the field holds, as through a singleton's getter. */
+  private boolean writesInto(Field field, Use use, ReachableCode tasks) {
+    AbstractInsnNode origin = Mutations.origin(use);
+    if (origin instanceof MethodInsnNode getter) {
+      return classes.has(getter.owner)
+          && tasks.uses(field).anyMatch(read -> read.method().name.equals(getter.name));
+    }
+    Field part =
+        origin instanceof FieldInsnNode read
+            ? classes.field(read)
+            : use.assigns() ? use.field() : null;
+    return part != null
+        && !Modifier.isStatic(part.getModifiers())
+        && !use.method().name.equals("<init>")
+        && tasks.uses(part).findAny().isPresent()
+        && ContentHash.holds(value(field), part.getDeclaringClass(), classes);
+  }
+
+  /** Whether tasks never assign this field, and define has no object of its own with it. */
+  private boolean isOnlyWriter(Use use, ReachableCode tasks) {
+    return use.step() instanceof FieldInsnNode part
+        && tasks
+            .uses(use.field())
+            .noneMatch(own -> own.assigns() && !own.method().name.equals("<init>"))
+        && define
+            .uses()
+            .filter(own -> !tasks.has(own.method()))
+            .noneMatch(
+                own ->
+                    own.calls(call -> call.owner.equals(part.owner) && call.name.equals("<init>")));
+  }
+
+  /** Whether the code changes a collection in the field, other than as a cache is filled. */
+  private boolean remembers(ReachableCode code, Field field) {
+    return code.uses()
+        .anyMatch(
+            use ->
+                Mutations.origin(use) instanceof FieldInsnNode read
+                    && field.equals(classes.field(read))
+                    && use.calls(call -> !call.name.equals("computeIfAbsent")));
   }
 
   /** Whether such a value is likely to count or to remember rows, and not to be a cache. */
@@ -125,8 +173,8 @@ final class StaticFields {
                 use.field() == null
                     ? use.calls(
                             call ->
-                                call.owner.equals(type)
-                                    && CHANGING_METHOD.matcher(call.name).matches())
+                                (call.owner.equals(type) || field.getType() == ThreadLocal.class)
+                                    && Mutations.isChanging(call.name))
                         && !type.startsWith("java/math/")
                         && own.stream().anyMatch(read -> read.method().equals(use.method()))
                     : use.assigns()
