@@ -12,9 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** Commits to a table that is nothing but the files in a folder. */
 final class FolderCommitter implements TableCommitter {
+  /** dask and fastparquet read only the files that this one lists, so a commit deletes it. */
+  private static final String SUMMARY = "/_metadata";
+
   @Override
   public String kind() {
     return "";
@@ -160,7 +164,9 @@ final class FolderCommitter implements TableCommitter {
                 parts.root(),
                 write.table(),
                 Optional.of(table.version()),
-                keys.replaced().stream().map(folder -> write.table() + folder).toList(),
+                Stream.concat(keys.replaced().stream(), Stream.of(SUMMARY))
+                    .map(folder -> write.table() + folder)
+                    .toList(),
                 keys.kept(),
                 write.receipt()))
         .thenApply(

@@ -41,8 +41,8 @@ public record EarlierRun(State state, OptionalLong input) {
         && now.isPresent()
         && InputDigest.differs(input.getAsLong(), now.getAsLong())) {
       throw new InvalidJobException(
-          ("the key '%s' has written to %s, but its input has changed since, so nothing was run; remove or roll back the earlier"
-                  + " result and use a new key, or replace it with --mode and a new key")
+          ("the key '%s' has written to %s, but its input has changed since, so nothing was run; repeat the command after a rollback, or once"
+                  + " the output is deleted; or replace those rows with --mode and a new key")
               .formatted(key, write.table()));
     }
     return state == State.PRESENT;

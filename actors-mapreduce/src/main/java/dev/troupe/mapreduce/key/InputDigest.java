@@ -11,18 +11,20 @@ import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
+import dev.troupe.mapreduce.task.table.FolderColumns;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * One number for the content of a run's inputs. Its highest byte counts the inputs that have files,
- * so that a removed input is not taken for a changed one. Tables keep it, so every release must
- * compute the same.
+ * One number for the content of a run's inputs. The inputs are dealt out to at most three fields,
+ * so that a removed input neither counts as a change, nor hides one. A field is 0 if its inputs
+ * have no file. Tables keep the number, so every release must compute the same.
  */
 @InternalApi
 public final class InputDigest {
@@ -34,7 +36,10 @@ public final class InputDigest {
 
   private static final int MOST_FILES = 2_000;
   private static final int PIECE = 1 << 20;
-  private static final int HASH_BITS = 56;
+  private static final int MOST_FIELDS = 3;
+
+  /** Of all fields together. Their number stands above them. */
+  private static final int BITS = 60;
 
   private InputDigest() {}
 
@@ -46,7 +51,17 @@ public final class InputDigest {
   }
 
   static boolean differs(long then, long now) {
-    return then != now && now >> HASH_BITS >= then >> HASH_BITS;
+    int fields = (int) (now >> BITS);
+    boolean comparable = fields == then >> BITS;
+    return IntStream.range(0, fields)
+        .anyMatch(
+            i ->
+                field(now, i, fields) != 0
+                    && (!comparable || field(now, i, fields) != field(then, i, fields)));
+  }
+
+  private static long field(long digest, int index, int fields) {
+    return (digest >> (index * BITS / fields)) & ((1L << (BITS / fields)) - 1);
   }
 
   /** Leaves out the run's own table, which it changes. */
@@ -62,36 +77,59 @@ public final class InputDigest {
               boolean reads =
                   all.size() <= MOST_FILES
                       && all.stream().mapToLong(FileTree.Entry::length).sum() <= MOST_BYTES;
-              return Batches.flatMap(
-                      all,
-                      file ->
-                          (reads && file.kind() == FileTree.Kind.PLAIN
-                                  ? checksum(files, file)
-                                  : completedStage(file.fileId()))
-                              .thenApply(sum -> List.of(file.length() + ":" + sum)))
-                  .thenApply(
-                      sums ->
-                          ((long) Math.min(Byte.MAX_VALUE, found.size()) << HASH_BITS)
-                              | Long.parseLong(
-                                  TableWrite.digest(sums.toString()).substring(0, HASH_BITS / 4),
-                                  16));
+              int fields = Math.min(MOST_FIELDS, found.size());
+              CompletionStage<Long> digest = completedStage((long) fields << BITS);
+              for (int i = 0; i < fields; i++) {
+                int index = i;
+                List<FileTree.Entry> own =
+                    IntStream.range(0, found.size())
+                        .filter(input -> input % fields == index)
+                        .boxed()
+                        .flatMap(input -> found.get(input).stream())
+                        .toList();
+                digest =
+                    digest.thenCompose(
+                        before ->
+                            hash(files, own, reads)
+                                .thenApply(
+                                    hash ->
+                                        own.isEmpty()
+                                            ? before
+                                            : before
+                                                | (Math.max(1, field(hash, 0, fields))
+                                                    << (index * BITS / fields))));
+              }
+              return digest;
             });
   }
 
-  /** The input's files as one element, or none. The run itself says what is wrong with an input. */
+  /** The folders' columns are a part of the rows. */
+  private static CompletionStage<Long> hash(
+      JobFiles files, List<FileTree.Entry> all, boolean reads) {
+    return Batches.flatMap(
+            all,
+            file ->
+                (reads && file.kind() == FileTree.Kind.PLAIN
+                        ? checksum(files, file)
+                        : completedStage(file.fileId()))
+                    .thenApply(
+                        sum ->
+                            List.of(
+                                FolderColumns.of(file.path()) + ":" + file.length() + ":" + sum)))
+        .thenApply(
+            sums -> Long.parseLong(TableWrite.digest(sums.toString()).substring(0, BITS / 4), 16));
+  }
+
+  /** The input's files, as one element. The run itself says what is wrong with an input. */
   private static CompletionStage<List<List<FileTree.Entry>>> listed(
       JobFiles files, String input, Map<String, String> parameters) {
     return LoggedInput.of(LogSource.of(files), List.of(input), parameters)
-        .thenApply(
-            found ->
-                found.listing().files().isEmpty()
-                    ? List.<List<FileTree.Entry>>of()
-                    : List.of(found.listing().files()))
+        .thenApply(found -> List.of(found.listing().files()))
         .exceptionallyCompose(
             failure ->
                 JobFilesException.isLasting(failure)
                         || failure.getCause() instanceof InvalidJobException
-                    ? completedStage(List.of())
+                    ? completedStage(List.of(List.<FileTree.Entry>of()))
                     : CompletableFuture.failedStage(failure));
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.delta;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.commit.CommitNotes;
@@ -21,9 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,10 +38,29 @@ import java.util.stream.Collectors;
  * InvalidJobException}.
  *
  * @param table of version -1 if there is none yet
+ * @param model the version whose schema the run keeps: the table, unless the run rolls it back
  */
-record CommitRules(Snapshot table, TableWrite write) {
+record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
 
   private static final Pattern VERSION = Pattern.compile("@v(\\d{1,18})/*");
+
+  CommitRules(Snapshot table, TableWrite write) {
+    this(table, write, table);
+  }
+
+  /** Reads the old version, if the run brings one back. */
+  static CompletionStage<CommitRules> of(
+      LogFiles log, LogSegment.Listing listing, Snapshot table, TableWrite write) {
+    CommitRules rules = new CommitRules(table, write);
+    return rules
+        .copiedVersion()
+        .filter(version -> version < table.version())
+        .map(
+            version ->
+                log.snapshot(listing.segment(OptionalLong.of(version)), false)
+                    .thenApply(old -> new CommitRules(table, write, old)))
+        .orElseGet(() -> completedFuture(rules));
+  }
 
   /** See {@link TableCommitter#kept}. */
   Map<String, String> kept() {
@@ -66,7 +89,7 @@ record CommitRules(Snapshot table, TableWrite write) {
   /** The table's, unless the user has asked for an int where it has a byte or a short. */
   private Action keptSchema() {
     return SchemaRules.widened(
-        table.schema(),
+        model.schema(),
         name ->
             write.mode() == WriteMode.REPLACE_ALL
                 && write.converts()

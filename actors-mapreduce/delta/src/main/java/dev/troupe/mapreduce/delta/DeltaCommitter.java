@@ -69,8 +69,11 @@ public final class DeltaCommitter implements TableCommitter {
   public CompletionStage<Map<String, String>> kept(JobFiles files, TableWrite write) {
     LogFiles log = new LogFiles(LogSource.of(files), write.table());
     return log.listIfThere()
-        .thenCompose(log::newest)
-        .thenApply(table -> new CommitRules(table, write).kept());
+        .thenCompose(
+            listing ->
+                log.newest(listing)
+                    .thenCompose(table -> CommitRules.of(log, listing, table, write)))
+        .thenApply(CommitRules::kept);
   }
 
   /** A new table must hide no files, and lie in no other table. */

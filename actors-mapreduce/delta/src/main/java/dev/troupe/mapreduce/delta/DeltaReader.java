@@ -1,17 +1,23 @@
 package dev.troupe.mapreduce.delta;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.logged.LogReader;
+import dev.troupe.mapreduce.task.logged.LogReader.DataFile;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Tells a job the columns and files of one version of a table. */
 @InternalApi
 public final class DeltaReader implements LogReader {
+  private static final Pattern VERSIONED = Pattern.compile("(.+)@v(\\d{1,18})");
 
   @Override
   public CompletionStage<Version> read(
@@ -24,10 +30,28 @@ public final class DeltaReader implements LogReader {
 
   @Override
   public CompletionStage<Optional<TableShape>> shape(LogSource source, String folder) {
-    LogFiles log = new LogFiles(source, folder);
+    Matcher old = VERSIONED.matcher(folder);
+    LogFiles log = new LogFiles(source, old.matches() ? old.group(1) : folder);
+    // A name that exists is never taken for a version.
+    return old.matches()
+        ? source
+            .exists(folder)
+            .thenCompose(
+                there ->
+                    there
+                        ? shape(new LogFiles(source, folder), OptionalLong.empty())
+                        : shape(log, OptionalLong.of(Long.parseLong(old.group(2)))))
+        : shape(log, OptionalLong.empty());
+  }
+
+  private static CompletionStage<Optional<TableShape>> shape(LogFiles log, OptionalLong version) {
     return log.listIfThere()
-        .thenCompose(log::newest)
-        .thenApply(table -> Optional.of(table).filter(Snapshot::exists).map(Snapshot::shape));
+        .thenCompose(
+            listing ->
+                listing.latest() < 0
+                    ? completedFuture(Optional.empty())
+                    : log.snapshot(listing.segment(version), false)
+                        .thenApply(table -> Optional.of(table.shape())));
   }
 
   private static Version version(Snapshot snapshot, PartitionValues partitions) {

@@ -83,19 +83,21 @@ final class Transaction {
 
   private CompletionStage<Optional<Map<String, Long>>> unlessRepeat(
       Snapshot table, LogSegment.Listing listing, int left) {
-    return write.key().isEmpty()
-        ? once(table, listing, left)
-        : RunHistory.find(log, listing, table, write)
-            .thenCompose(
-                run ->
-                    run.isRepeatedBy(write)
-                        ? completedFuture(Optional.of(Map.of()))
-                        : once(table, listing, left));
+    CompletionStage<Boolean> isRepeat =
+        write.key().isEmpty()
+            ? completedFuture(false)
+            : RunHistory.find(log, listing, table, write).thenApply(run -> run.isRepeatedBy(write));
+    return isRepeat.thenCompose(
+        repeat ->
+            repeat
+                ? completedFuture(Optional.of(Map.of()))
+                : CommitRules.of(log, listing, table, write)
+                    .thenCompose(rules -> once(rules, listing, left)));
   }
 
   private CompletionStage<Optional<Map<String, Long>>> once(
-      Snapshot table, LogSegment.Listing listing, int left) {
-    CommitRules rules = new CommitRules(table, write);
+      CommitRules rules, LogSegment.Listing listing, int left) {
+    Snapshot table = rules.table();
     if (table.version() < checked || !(tableId.isEmpty() || tableId.equals(idOf(table)))) {
       throw new InvalidJobException(
           write.table() + " was deleted or made anew since this run began; run it again");

@@ -164,6 +164,13 @@ class SecondNightTest {
 
     assertThatThrownBy(() -> load(doubtful, FOLDERS))
         .hasMessageContainingAll("app=1.1,", "--type app=string");
+    assertThatThrownBy(
+            () -> load(doubtful, FOLDERS, "input.decimal=point", "input.date-format=d/M/yyyy"))
+        .hasMessageContaining("--type app=string");
+    for (String text : List.of("TRUE", "2026/01/02")) {
+      assertThatThrownBy(() -> load(csv("users,app;3," + text), APPEND))
+          .hasMessageContaining("--type app=string");
+    }
     load(doubtful, FOLDERS, "output.type.app=string");
     load(table, ALL);
 
@@ -250,6 +257,8 @@ class SecondNightTest {
         "output.type.app=string");
 
     assertThat(changes(load(csv("app,n,total,zip;1.10,2,3,10115"), ALL))).isEmpty();
+    assertThat(changes(load(csv("ZIP,Total,n,App;10115,3,2,1.10"), ALL))).isEmpty();
+    assertThatThrownBy(() -> load(csv(""), ALL)).hasMessageContaining("no header and no row");
     assertThat(rows(table)).containsExactly("{'zip':'10115','total':3.00,'n':2,'app':'1.10'}");
     assertThat(changes(load(csv("zip,n,note;7,2.5,x"), ALL)))
         .containsExactlyInAnyOrder(
@@ -366,6 +375,52 @@ class SecondNightTest {
     await(files.delete(table));
     load(night, APPEND, key);
     assertThat(rows(table)).containsExactly("{'n':2,'app':'b'}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"parquet", "delta"})
+  void aRollbackBringsBackTypesAndFolders(String format) {
+    kind = format;
+    if (kind.equals("delta")) {
+      create("'app'", "id :'long','nullable':false", "app string");
+    }
+    load(csv("id,app;9007199254740993,a"), APPEND, BY_APP);
+    await(gfs.snapshot(table, table + "-v1"));
+    load(csv("x,id;1,0.5"), ALL, "output.type.id=double");
+
+    JobStatus back = load(table + (kind.equals("delta") ? "@v1" : "-v1"), ALL);
+
+    assertThat(changes(back)).contains("it had no folders by a column, and has folders by app");
+    assertThat(rows(table)).containsExactly("{'id':9007199254740993,'app':'a'}");
+  }
+
+  @Test
+  void aRollbackBringsBackConstraintsAndUntypedColumns() {
+    create("", "id :'short','nullable':false,'metadata':{'comment':'the key'}");
+    load(csv("id,tip;1,"), APPEND, ADD);
+    load(csv("tip;much"), ALL);
+    load(table + "@v1", ALL);
+    load(csv("id,tip;2,9.5"), APPEND);
+
+    assertThat(entry(3))
+        .contains("'type':'short','nullable':false,'metadata':{'comment':'the key'}");
+    assertThat(rows(table)).contains("{'id':2,'tip':9.5}");
+  }
+
+  @Test
+  void aKeySeesEachInputAndItsFolders() {
+    Map<String, String> keyed = Logs.parameters("output.kind=parquet", APPEND, "job.key=two");
+    List<String> inputs = List.of(csv("n;1"), table + "-in");
+    csv(table + "-in/day=1/a", "n;2");
+    await(files.write(table + "/_metadata", new byte[1]));
+    assertThat(await(jobs.run(new Convert(), inputs, table, keyed)).error()).isEmpty();
+    assertThat(await(files.exists(table + "/_metadata"))).isFalse();
+
+    await(files.delete(inputs.get(0)));
+    assertThat(await(jobs.run(new Convert(), inputs, table, keyed)).error()).isEmpty();
+    await(files.move(table + "-in/day=1", table + "-in/day=2", false));
+    assertThatThrownBy(() -> await(jobs.run(new Convert(), inputs, table, keyed)))
+        .hasMessageContaining("input has changed");
   }
 
   @Test

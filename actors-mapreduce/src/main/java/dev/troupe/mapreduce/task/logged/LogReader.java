@@ -33,7 +33,9 @@ public interface LogReader {
   CompletionStage<Version> read(
       LogSource source, String folder, OptionalLong version, Parameters parameters);
 
-  /** Of the current version; empty if the folder is no table. */
+  /**
+   * Of the current version, or of the one that {@code @v} names; empty if the folder is no table.
+   */
   CompletionStage<Optional<TableShape>> shape(LogSource source, String folder);
 
   /** Empty if the module is missing. */

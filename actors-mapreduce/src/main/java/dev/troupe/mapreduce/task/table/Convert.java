@@ -89,28 +89,33 @@ public final class Convert implements Chain {
     WriteMode mode = WriteMode.of(chain.parameters().asMap());
     String output = chain.backend().output();
     boolean delta = OutputKinds.isDelta(chain.parameters().asMap());
+    boolean namesFolders = chain.parameters().asMap().containsKey(TableParameters.FOLDERS);
     Optional<TableShape> logged = delta ? chain.backend().loggedTable(output) : Optional.empty();
     Optional<String> newest =
         mode == WriteMode.FAIL || delta ? Optional.empty() : chain.backend().newestOutput();
     newest
         .<Iterable<String>>map(file -> FolderColumns.of(file.substring(output.length())).keySet())
         .or(() -> logged.map(TableShape::partitionedBy))
-        .filter(
-            by ->
-                mode != WriteMode.FAIL
-                    && !chain.parameters().asMap().containsKey(TableParameters.FOLDERS))
+        .filter(by -> mode != WriteMode.FAIL && !namesFolders)
         .ifPresent(by -> copying.put(TableParameters.FOLDERS, String.join(",", by)));
     boolean rewrites = mode != WriteMode.FAIL && TableWrite.isAmong(output, steps.inputs());
     if (rewrites) {
       copying.put(SplitPlan.BY_FOLDER, "true");
     }
-    JobSpec writer = writer(chain, copying);
-    chain.willWrite(writer);
+    chain.willWrite(writer(chain, copying));
+    Optional<List<String>> restored =
+        mode == WriteMode.REPLACE_ALL
+            ? foldersOfCopy(chain, rewrites, logged.isPresent(), newest.isPresent())
+            : Optional.empty();
+    restored
+        .filter(by -> !namesFolders && (delta || !by.isEmpty()))
+        .ifPresent(by -> copying.put(TableParameters.FOLDERS, String.join(",", by)));
     Optional<String> stays =
         logged.map(table -> output).or(() -> newest).filter(table -> kind == OutputKind.PARQUET);
     boolean refreshes =
         mode == WriteMode.REPLACE_ALL
             && !rewrites
+            && restored.isEmpty()
             && !chain.parameters().asMap().containsKey(LIKE)
             && stays.filter(table -> delta || table.endsWith(".parquet")).isPresent();
     String like =
@@ -120,7 +125,8 @@ public final class Convert implements Chain {
     }
     takeTypes(chain, kind, like, finding).ifPresent(model -> copying.put(MODEL, model));
     finding.put(KIND, kind.name());
-    finding.put(ConvertRules.FOLDERS, String.join(",", TableParameters.folders(writer)));
+    finding.put(
+        ConvertRules.FOLDERS, String.join(",", TableParameters.folders(writer(chain, copying))));
     Map.of(
             ConvertRules.STORES_TYPES, kind == OutputKind.PARQUET,
             ConvertRules.LOGGED, delta,
@@ -134,6 +140,30 @@ public final class Convert implements Chain {
     }
     copying.put(SideFiles.PREFIX + FoundColumns.OF_OUTPUT, result(columns));
     return steps.run(new Copy(), steps.inputs(), copying);
+  }
+
+  /**
+   * The folders of an input that brings its own form, as it may be an earlier state of the table:
+   * an old version, or for a plain table the Parquet that jobs have written.
+   */
+  private static Optional<List<String>> foldersOfCopy(
+      ChainRun chain, boolean rewrites, boolean logged, boolean plain) {
+    String input = chain.inputs().get(0);
+    if (chain.inputs().size() > 1) {
+      return Optional.empty();
+    } else if (logged && rewrites && input.startsWith(chain.backend().output() + "@v")) {
+      return chain.backend().loggedTable(input).map(TableShape::partitionedBy);
+    }
+    List<String> files =
+        plain && !rewrites && !input.contains("@v") ? chain.backend().files(input) : List.of();
+    String root = input.replaceFirst("/+$", "") + "/";
+    return !files.isEmpty()
+            && files.stream()
+                .allMatch(
+                    file ->
+                        file.startsWith(root) && file.matches("(?s).*/part-[mr]-[^/]*\\.parquet"))
+        ? Optional.of(List.copyOf(FolderColumns.of(files.get(0).substring(root.length())).keySet()))
+        : Optional.empty();
   }
 
   private static JobSpec writer(ChainRun chain, Map<String, String> own) {
@@ -364,8 +394,7 @@ public final class Convert implements Chain {
     public void begin(Context<Object[], Nothing> context) {
       FoundColumns found = FoundColumns.of(context.parameters());
       columns = found.row().children();
-      untypedFolders =
-          ConvertRules.namesFormats(context.parameters()) ? List.of() : found.untypedFolders();
+      untypedFolders = found.untypedFolders();
       columns.forEach(column -> places.put(column.name(), places.size()));
       ChosenTypes chosen = new ChosenTypes(context.parameters());
       aims =
@@ -378,7 +407,7 @@ public final class Convert implements Chain {
     public void map(Long position, AnyRow row, Context<Object[], Nothing> context) {
       Object[] values = new Object[columns.size()];
       for (int i = 0; i < row.values().length; i++) {
-        Integer place = places.get(row.columns().get(i).name());
+        Integer place = places.computeIfAbsent(row.columns().get(i).name(), this::placeOfNamesake);
         if (place == null) {
           throw new InvalidJobException(context.file() + " has changed while it was converted");
         }
@@ -389,24 +418,16 @@ public final class Convert implements Chain {
         } catch (BadValue e) {
           throw misfit(e.followedBy(advice(context.parameters(), aims.get(place))), context);
         }
-        if (values[place] instanceof Number number
-            && row.values()[i] instanceof String text
+        if (row.values()[i] instanceof String text
             && untypedFolders.contains(columns.get(place).name())) {
-          checkSpelling(columns.get(place).name(), text, number);
+          FolderTexts.checkSpelling(columns.get(place), text, values[place], row.sources().get(i));
         }
       }
       context.emit(values, Nothing.NOTHING);
     }
 
-    /** The table may hold 1.1 and 1.10 as two strings. */
-    private static void checkSpelling(String column, String text, Number number) {
-      String folder = FolderColumns.name(column, number);
-      if (!folder.equals(FolderColumns.name(column, Scalars.trimmed(text)))) {
-        throw new InvalidJobException(
-            ("'%s' would go to the folder %s, but the table does not say whether %s is a number or a string;"
-                    + " name its type, as with --type %<s=string or --type %<s=decimal")
-                .formatted(text, folder, column));
-      }
+    private Integer placeOfNamesake(String name) {
+      return ChosenTypes.namesake(Column.row(columns), name).map(columns::indexOf).orElse(null);
     }
 
     /** Only a mapper's own exception can be skipped, but that costs attempts and shows a trace. */

@@ -50,17 +50,20 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
         .forEach(this::checkPlaceholder);
     boolean whole =
         is(REFRESHES)
-            ? own.children().isEmpty()
-                || othersThanFolders(own).equals(othersThanFolders(model.row()))
+            ? othersThanFolders(own).equals(othersThanFolders(model.row()))
             : is(Convert.LIKE);
     Column row =
         ChosenTypes.like(
             ChosenTypes.like(own, given(model.row()), whole), given(model.folders()), false);
-    if (row.children().isEmpty()) {
+    if ((is(REFRESHES) ? own : row).children().isEmpty()) {
       throw new InvalidJobException("the input has no header and no row, so it has no columns");
     }
     List<Column> columns =
-        chosen.applyTo(Column.row(row.children().stream().map(this::asItIs).toList())).children();
+        chosen
+            .applyTo(
+                Column.row(
+                    row.children().stream().map(this::asItIs).map(this::withTablesName).toList()))
+            .children();
     boolean anyTyped =
         columns.stream().anyMatch(one -> !one.isUntyped() && !folders().contains(one.name()));
     return new FoundColumns(
@@ -133,6 +136,20 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
     }
   }
 
+  /** A header in another case means the same column, unless the input has both. */
+  private Column withTablesName(Column column) {
+    boolean only =
+        found.row().children().stream()
+                .filter(one -> one.name().equalsIgnoreCase(column.name()))
+                .count()
+            == 1;
+    return ChosenTypes.namesake(model.row(), column.name())
+        .or(() -> ChosenTypes.namesake(model.folders(), column.name()))
+        .filter(theirs -> is(REFRESHES) && only)
+        .map(theirs -> column.with(theirs.name(), true))
+        .orElse(column);
+  }
+
   /** Text whose type no file tells keeps its spelling where it is only moved. */
   private Column asItIs(Column column) {
     String name = column.name();
@@ -149,7 +166,7 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
   }
 
   /** Whether the user has said how the input spells its numbers or times. */
-  static boolean namesFormats(Parameters parameters) {
+  private static boolean namesFormats(Parameters parameters) {
     return Stream.of(NumberParser.MARK, TimeParser.DATE, TimeParser.TIMESTAMP)
         .anyMatch(name -> parameters.asMap().containsKey(name));
   }

@@ -1,13 +1,16 @@
 package dev.troupe.mapreduce.task.table;
 
+import dev.troupe.mapreduce.api.InvalidJobException;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Finds the columns in the names of an input's folders that only look like numbers. */
+/** Keeps strings in the names of folders from being taken for the values that they look like. */
 final class FolderTexts {
   private static final Pattern FRACTION = Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?");
 
@@ -49,5 +52,28 @@ final class FolderTexts {
                 one ->
                     strings.contains(one.name()) ? Column.of(one.name(), Column.Kind.STRING) : one)
             .toList());
+  }
+
+  /**
+   * Refuses a text that would get another spelling in a table that notes no type of its folders.
+   * That table may hold 1.1 and 1.10, or true and TRUE, as two strings.
+   */
+  static void checkSpelling(Column column, String text, Object value, Scalars source) {
+    boolean doubtful =
+        value instanceof Number
+            || value instanceof Boolean
+            || (value instanceof LocalDate && source.times.tryOwnFormats(text) == null);
+    if (doubtful
+        && !FolderColumns.name(column.name(), value)
+            .equals(FolderColumns.name(column.name(), Scalars.trimmed(text).replace(',', '.')))) {
+      throw new InvalidJobException(
+          ("'%s' would go to the folder %s, but the table does not say whether %s is a string;"
+                  + " name its type, as with --type %<s=string or --type %<s=%s")
+              .formatted(
+                  text,
+                  FolderColumns.name(column.name(), value),
+                  column.name(),
+                  column.kind().name().toLowerCase(Locale.ROOT)));
+    }
   }
 }
