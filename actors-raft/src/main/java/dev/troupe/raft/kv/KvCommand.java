@@ -25,10 +25,10 @@ public final class KvCommand {
    * The revision of the commands that this version applies. Revision 2 has more {@linkplain
    * KvOp#revision operations}, and {@link #REVISED}; revision 3 has more operations, and {@link
    * #SAME_SLOT}; revision 4 has {@link #STRICT}; revision 5 has collections, databases and
-   * messages. Propose none of them before all members of the group have it: their states would
-   * differ.
+   * messages; revision 6 has {@link #REVISION_6}. Propose none of them before all members of the
+   * group have it: their states would differ.
    */
-  public static final int REVISION = 5;
+  public static final int REVISION = 6;
 
   /**
    * Any command: keys whose deadline log time has reached are not there for it, also before their
@@ -56,6 +56,9 @@ public final class KvCommand {
 
   /** EVAL: the script has the commands of revision 5 and wider limits, and is undone at a limit. */
   @InternalApi public static final int TYPES = 1 << 5;
+
+  /** Scripts, transactions and commands on collections: the commands and limits of revision 6. */
+  @InternalApi public static final int REVISION_6 = 1 << 6;
 
   /** RENAME: a missing key is no error, as for MOVE. */
   static final int MOVE = 1 << 1;

@@ -59,7 +59,8 @@ public final class KvSyntax {
   /** Null if the store has no such command. */
   static Form find(Words command) {
     String name = command.excerpt(0).toLowerCase(Locale.ROOT);
-    return command.hasTypes() || CollectionCommands.named(name) == null ? ALL.get(name) : null;
+    Command later = CollectionCommands.named(name);
+    return later == null || command.hasTypes() && later.isServedTo(command) ? ALL.get(name) : null;
   }
 
   private static void readers() {

@@ -38,6 +38,7 @@ final class ScriptCalls {
   private boolean strict;
   private boolean selectRefused;
   private boolean types;
+  private boolean revision6;
   private boolean metLimit;
   private int database;
   private ScriptReach reach; // null: any key
@@ -60,7 +61,8 @@ final class ScriptCalls {
   }
 
   /** See {@link KvCommand#TYPES}. */
-  void serveTypes(int selected) {
+  void serveTypes(int selected, boolean ofRevision6) {
+    revision6 = ofRevision6;
     types = true;
     database = selected;
   }
@@ -72,7 +74,7 @@ final class ScriptCalls {
 
   /** The reply to one command, which has at least a name. */
   byte[] call(List<byte[]> words, boolean resp2) {
-    byte[] reply = answer(new Said(words, time, share.random, types, database, resp2));
+    byte[] reply = answer(new Said(words, time, share.random, types, revision6, database, resp2));
     metLimit |= reply[0] == '-' && LIMIT.matcher(new String(reply, ISO_8859_1)).lookingAt();
     return reply;
   }
@@ -193,6 +195,7 @@ final class ScriptCalls {
       long nowMillis,
       Random chance,
       boolean hasTypes,
+      boolean hasRevision6,
       int database,
       boolean isResp2)
       implements Words {

@@ -89,7 +89,7 @@ final class Scripts {
           new ScriptReach(copies(ask, FIRST_KEY, args), ask.has(KvCommand.SAME_SLOT), load));
     }
     if (ask.has(KvCommand.TYPES)) {
-      calls.serveTypes((int) ask.second() & Databases.FLAG_BITS);
+      calls.serveTypes((int) ask.second() & Databases.FLAG_BITS, ask.has(KvCommand.REVISION_6));
     }
     List<byte[]> keys = copies(ask, FIRST_KEY, args).stream().map(Databases::name).toList();
     Supplier<byte[]> run =

@@ -26,6 +26,12 @@ public interface Words extends KvCommand.Arguments {
     return false;
   }
 
+  /** True if the commands and limits of revision 6 are served. */
+  @InternalApi
+  default boolean hasRevision6() {
+    return false;
+  }
+
   /** The first byte of an argument that has one. */
   @InternalApi
   default byte firstByte(int argument) {

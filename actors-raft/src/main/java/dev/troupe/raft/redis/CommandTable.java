@@ -139,7 +139,7 @@ final class CommandTable {
     ClientState client = connection.client();
     client.nextCommand();
     command.scope(
-        connection.front().hasTypes(), client.selection.database(transaction), client.isResp2());
+        connection.front().revision(), client.selection.database(transaction), client.isResp2());
     CommandSpec spec;
     try {
       spec = admitted(connection, command);
@@ -243,6 +243,9 @@ final class CommandTable {
     }
     if (op == KvOp.EVAL && command.hasTypes()) {
       KvCommand.addFlag(payload, KvCommand.TYPES);
+    }
+    if ((op == KvOp.EVAL || op == KvOp.SCRIPT_LOAD) && command.hasRevision6()) {
+      KvCommand.addFlag(payload, KvCommand.REVISION_6);
     }
     if (op == KvOp.COLLECTION_WRITE && spec.name().equals("publish")) {
       payload = Subscriptions.withReceivers(front, payload);

@@ -25,7 +25,7 @@ final class RespCommand implements Words {
   private int[] lengths = new int[4];
   private String refusal;
   private boolean refusedWatch;
-  private boolean types;
+  private int revision;
   private int database;
   private boolean resp2;
 
@@ -74,8 +74,8 @@ final class RespCommand implements Words {
   }
 
   /** Says how its connection stands. */
-  void scope(boolean hasTypes, int selected, boolean inResp2) {
-    types = hasTypes;
+  void scope(int inUse, int selected, boolean inResp2) {
+    revision = inUse;
     database = selected;
     resp2 = inResp2;
   }
@@ -87,7 +87,12 @@ final class RespCommand implements Words {
 
   @Override
   public boolean hasTypes() {
-    return types;
+    return revision >= 5;
+  }
+
+  @Override
+  public boolean hasRevision6() {
+    return revision >= 6;
   }
 
   @Override

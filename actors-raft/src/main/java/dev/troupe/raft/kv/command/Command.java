@@ -1,6 +1,7 @@
 package dev.troupe.raft.kv.command;
 
 import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.Words;
 import java.util.List;
 import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
@@ -31,7 +32,9 @@ public record Command(
     /** It takes from the first of its keys that has elements. */
     FIRST_KEY,
     /** It takes an element from its first key, and adds it to the second. */
-    MOVES
+    MOVES,
+    /** Earlier revisions lack it. */
+    REVISION_6
   }
 
   /** Makes the reply, in RESP3. If it throws, the command has no effect. */
@@ -41,6 +44,11 @@ public record Command(
 
   public boolean writes() {
     return flags.contains("write");
+  }
+
+  /** False if it is of a later revision than these words. */
+  public boolean isServedTo(Words said) {
+    return said.hasRevision6() || !has(Trait.REVISION_6);
   }
 
   public boolean has(Trait trait) {

@@ -52,6 +52,11 @@ public final class Execution extends WordList {
     return invocation.resp2();
   }
 
+  @Override
+  public boolean hasRevision6() {
+    return invocation.revision6();
+  }
+
   /** See {@link Invocation#extra}. */
   long extra() {
     return invocation.extra();

@@ -21,10 +21,11 @@ import org.apache.pekko.annotation.InternalApi;
  * @param room the largest reply, in bytes
  * @param extra a seed; for PUBLISH the subscribers at the client's node; for BITFIELD the largest
  *     value
+ * @param revision6 see {@link KvCommand#REVISION_6}
  */
 @InternalApi
 public record Invocation(
-    Command command, List<byte[]> words, boolean resp2, long room, long extra) {
+    Command command, List<byte[]> words, boolean resp2, long room, long extra, boolean revision6) {
   private static final int RESP2 = 1;
 
   /** The flag of a command whose reply may be large. */
@@ -35,6 +36,12 @@ public record Invocation(
 
   /** Checks what a client or script has said against the limits. */
   public static Invocation of(Command command, Words c, KvSettings limits) throws CommandException {
+    if (!command.isServedTo(c)) {
+      throw CommandException.refusal(
+          "UNSUPPORTED '"
+              + command.name()
+              + "' is served once all members of the group are known to run a version that has it; not executed");
+    }
     List<byte[]> words = new ArrayList<>(c.count());
     words.add(command.name().getBytes(ISO_8859_1));
     for (int i = 1; i < c.count(); i++) {
@@ -45,7 +52,8 @@ public record Invocation(
         command.has(Command.Trait.RANDOM)
             ? c.random()
             : command.name().equals("bitfield") ? limits.maxValueBytes() : 0;
-    return new Invocation(command, words, c.isResp2(), limits.maxReplyBytes(), extra);
+    return new Invocation(
+        command, words, c.isResp2(), limits.maxReplyBytes(), extra, c.hasRevision6());
   }
 
   /** From the parts of an encoded command; null if they make none. */
@@ -53,17 +61,19 @@ public record Invocation(
       boolean writes, int flags, long number, long second, List<byte[]> words) {
     Command command =
         words.isEmpty() ? null : CollectionCommands.named(new String(words.get(0), ISO_8859_1));
+    boolean revision6 = (flags & KvCommand.REVISION_6) != 0;
     return command == null
             || command.writes() != writes
             || !KvSyntax.fits(command.arity(), words.size())
         ? null
-        : new Invocation(command, words, (flags & RESP2) != 0, number, second);
+        : new Invocation(command, words, (flags & RESP2) != 0, number, second, revision6);
   }
 
   public byte[] encode() {
     int flags =
         KvCommand.REVISED
             | (resp2 ? RESP2 : 0)
+            | (revision6 ? KvCommand.REVISION_6 : 0)
             | (command.has(Command.Trait.BULKY) ? BULKY : 0)
             | (command.flags().contains("denyoom") ? GROWS : 0);
     KvOp op = command.writes() ? KvOp.COLLECTION_WRITE : KvOp.COLLECTION_QUERY;
@@ -79,18 +89,18 @@ public record Invocation(
   }
 
   public Invocation withExtra(long other) {
-    return new Invocation(command, words, resp2, room, other);
+    return new Invocation(command, words, resp2, room, other, revision6);
   }
 
   Invocation withWords(List<byte[]> others) {
-    return new Invocation(command, others, resp2, room, extra);
+    return new Invocation(command, others, resp2, room, extra, revision6);
   }
 
   /** Another command for the same client. */
   Invocation sibling(String name, byte[]... arguments) {
     List<byte[]> all = new ArrayList<>(List.of(arguments));
     all.add(0, name.getBytes(ISO_8859_1));
-    return new Invocation(CollectionCommands.named(name), all, resp2, room, 0);
+    return new Invocation(CollectionCommands.named(name), all, resp2, room, 0, revision6);
   }
 
   /**

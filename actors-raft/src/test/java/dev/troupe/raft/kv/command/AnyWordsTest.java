@@ -134,7 +134,8 @@ class AnyWordsTest {
               words.stream().map(AnyWordsTest::bytes).toList(),
               random.nextBoolean(),
               1 << 12,
-              64);
+              64,
+              true);
       Keys keys = new Keys(filled);
       answered += isAnswered(invocation, keys) ? 1 : 0;
       assertThat(
