@@ -6,7 +6,7 @@ from values import KEYS
 from workload import Step
 
 READS = [["GET"], ["LRANGE", "0", "-1"], ["HGETALL"], ["SMEMBERS"], ["ZRANGE", "0", "-1", "WITHSCORES"],
-         ["XRANGE", "-", "+"], ["TTL"]]
+         ["XRANGE", "-", "+"], ["TTL"], ["XPENDING", "g"]]
 CONCERN_ALL_KEYS = {"SELECT", "FLUSHDB"}
 
 
@@ -79,5 +79,6 @@ class Pair:
         known = len(self.history)
         try:
             self.pipeline([Step([read[0], key, *read[1:]]) for key in keys for read in READS])
+            self.pipeline([Step(["XINFO", "STREAM", key, "FULL", "COUNT", "0"]) for key in keys])
         finally:
             del self.history[known:]

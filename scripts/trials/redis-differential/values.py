@@ -30,6 +30,10 @@ CHOICES = {
     "lex": (["lex"], ["text", "none"]),
     "bits": (["u1", "u4", "u8", "i5", "i8", "i16", "u32", "u63", "i64"], ["u64", "i0", "i65", "x8", "i1"]),
     "offset": ([0, 1, 7, 8, 13, 100, "#0", "#1", "#3"], [-1, "#-1", 2000]),
+    "group": (["g", "g", "g", "ab"], ["", "streams", "\xff"]),
+    "consumer": (["c", "bb", "d"], ["", "streams", "\xfe\x00"]),
+    "idle": ([0, 7_200_000], [-5]),
+    "least_idle": ([0, 0, 3_600_000], [-1]),
     "database": ([0, 0, 0, 0, 1], [15]),
     "seconds": ([100_000, 200_000], [0, -1]),
     "deadline": ([4_000_000_000, 4_100_000_000, 4_200_000_000], [1]),
@@ -121,6 +125,9 @@ class Values:
 
     def to_id(self):
         return self.pick(["+", "+", self.id(), f"({self.id()}"], ["-", "(0-0", LAST_ID])
+
+    def unread(self):
+        return self.pick([">", ">", ">", 0, self.id()], [">", ">", "$", "+"])
 
     def after_id(self):
         return self.pick([0, self.id(), self.id()], ["$", "$", ">", LAST_ID])

@@ -8,6 +8,7 @@ from values import KEYS, Values
 
 WHOLE_STORE = {"DBSIZE", "KEYS", "FLUSHDB"}
 BLOCKING = {"BLPOP", "BRPOP", "BRPOPLPUSH", "BLMOVE", "BLMPOP", "BZPOPMIN", "BZPOPMAX", "BZMPOP"}
+CLAIMS = {"XCLAIM", "XAUTOCLAIM"}
 # None of them is a time, which would make a command wait for long or a key expire during the run.
 JUNK = ["nope", "", "-1", "1x", "nan"]
 
@@ -49,7 +50,8 @@ class Workload:
         # After a refused SELECT the store serves no keys, on purpose.
         if self.random.random() > 0.06 or words[0] in ("DUMP", "SELECT") or words[:2] == ["ZADD", "lex"]:
             return words
-        at = self.random.randint(1, len(words))
+        # Without one of its words, an id would stand for a time so short that the clocks decide.
+        at = self.random.randint(5 if words[0] in CLAIMS or "IDLE" in words else 1, len(words))
         junk = self.random.choice(JUNK)
         if at == len(words):
             return words + [junk]

@@ -1,7 +1,7 @@
 """What a store should hold, and the digest that compares it with what it does hold."""
 import hashlib
 from dataclasses import dataclass
-from itertools import batched, chain
+from itertools import batched, chain, groupby
 
 from checks import check, wait_for
 from wire import Connection
@@ -14,10 +14,11 @@ class Value:
     type: str
     items: list
     deadline: int = -1
+    pending: tuple = ()  # of a stream: (group, consumer, id), for each group from the first entry on
 
     def digest(self):
         items = self.items if self.type in ("list", "stream") else sorted(self.items)
-        return hashlib.sha256(repr((self.type, self.deadline, items)).encode()).hexdigest()
+        return hashlib.sha256(repr((self.type, self.deadline, items, self.pending)).encode()).hexdigest()
 
 
 def commands_for(key, value):
@@ -25,6 +26,10 @@ def commands_for(key, value):
         yield "SET", key, value.items[0]
     elif value.type == "stream":
         yield from (("XADD", key, entry, *fields) for entry, fields in value.items)
+        for group in sorted({entry[0] for entry in value.pending}):
+            yield "XGROUP", "CREATE", key, group, 0
+        for owner, run in groupby(value.pending, lambda entry: entry[:2]):
+            yield "XREADGROUP", "GROUP", *owner, "COUNT", len(list(run)), "STREAMS", key, ">"
     else:
         for part in batched(value.items, 1000):
             yield {
@@ -78,6 +83,14 @@ def read_items(connection, key, kind):
     return items
 
 
+def read_pending(connection, key):
+    for _, group, *_ in connection.call("XINFO", "GROUPS", key):
+        start = "-"
+        while page := connection.call("XPENDING", key, group, start, "+", 5000):
+            yield from ((group, consumer, entry) for entry, consumer, *_ in page)
+            start = f"({page[-1][0]}"
+
+
 def read_digests(port, databases):
     digests = {}
     with Connection(port) as connection:
@@ -85,7 +98,8 @@ def read_digests(port, databases):
             connection.call("SELECT", database)
             for key in set(scan(connection, "SCAN")):
                 kind, deadline = connection.pipeline([("TYPE", key), ("PEXPIRETIME", key)])
-                digests[database, key] = Value(kind, read_items(connection, key, kind), deadline).digest()
+                pending = tuple(read_pending(connection, key)) if kind == "stream" else ()
+                digests[database, key] = Value(kind, read_items(connection, key, kind), deadline, pending).digest()
     return digests
 
 

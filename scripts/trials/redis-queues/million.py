@@ -24,6 +24,9 @@ def large_contents():
         (3, "stream"): Value("stream", [(f"{n + 1}-{n % 3}", ["number", str(n)]) for n in range(ENTRIES)]),
         (3, "long"): Value("list", ["the same name in another database"], tomorrow + 2),
     }
+    stream = contents[3, "stream"]
+    stream.pending = tuple((group, f"worker-{n // 100 % 7}", entry)
+                           for group in "ab" for n, (entry, _) in enumerate(stream.items))
     for database, n in itertools.product((0, 3), range(50)):
         contents[database, f"text-{n}"] = Value("string", [f"{n} in {database}"], tomorrow + n if n % 2 else -1)
     return contents

@@ -66,9 +66,9 @@ final class TransferRows {
       return new Done(); // it has expired here
     } else if (fragment == null) {
       to.write(List.of(new Row(elements.key(), new KvRow(null, Long.MAX_VALUE, KvRow.CHANGED))));
-    } else if (fragment.from() > row.collection().size()) {
+    } else if (fragment.from() > row.collection().parts().size()) {
       return new Rejected("elements are missing before these");
-    } else if (fragment.from() == row.collection().size()) {
+    } else if (fragment.from() == row.collection().parts().size()) {
       Aggregate longer = row.collection().extend(fragment.elements());
       to.write(
           List.of(

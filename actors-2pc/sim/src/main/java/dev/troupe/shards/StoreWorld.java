@@ -41,6 +41,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 final class StoreWorld extends World {
   static final Map<String, String> NODES = Map.of("n1", "n1", "n2", "n2", "n3", "n3");
 
+  /** As between real nodes. */
+  private static final int FRAME_BYTES = 2 << 20;
+
   private static final String SETTINGS =
       SimulatedGroup.SETTINGS
           + """
@@ -96,7 +99,12 @@ final class StoreWorld extends World {
 
   /** The same, with settings that override the usual ones. */
   StoreWorld(long seed, String replay, List<String> others, String settings) {
-    super(seed, SimSettings.defaults().withNodeConfig(SETTINGS + settings).withReplayHint(replay));
+    super(
+        seed,
+        SimSettings.defaults()
+            .withMaxMessageBytes(FRAME_BYTES)
+            .withNodeConfig(SETTINGS + settings)
+            .withReplayHint(replay));
     hosts = !others.isEmpty();
     SimulatedGroup.MEMBERS.forEach(this::add);
     others.forEach(this::add);

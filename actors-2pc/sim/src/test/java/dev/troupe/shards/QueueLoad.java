@@ -4,14 +4,15 @@ import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
+import dev.troupe.testkit.judge.Model;
 import dev.troupe.testkit.sim.Sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Producers and workers on pairs of lists that lie in different shards, with their history. */
-final class QueueLoad {
+/** Producers and workers on pairs of keys that lie in different shards, with their history. */
+abstract class QueueLoad {
   private static final int DATABASE = 1;
 
   /**
@@ -22,9 +23,11 @@ final class QueueLoad {
 
   private static final int MOST_OPERATIONS = 25;
 
-  private final StoreWorld world;
+  final StoreWorld world;
+  final Sim sim;
   private final SimulatedHubs hubs;
-  private final Sim sim;
+  private final Model<?> model;
+  private final Object readInput;
   private final History history = new History();
   private int elements;
 
@@ -33,17 +36,19 @@ final class QueueLoad {
 
   private int operations;
 
-  QueueLoad(StoreWorld world, SimulatedHubs hubs) {
+  QueueLoad(StoreWorld world, SimulatedHubs hubs, Model<?> model, Object readInput) {
+    this.model = model;
+    this.readInput = readInput;
     this.world = world;
     this.hubs = hubs;
     this.sim = world.sim;
   }
 
-  private static String key(int number) {
+  static String key(int number) {
     return StoreWorld.key(number % 4, "q" + number);
   }
 
-  private static byte[] command(String... words) {
+  static byte[] command(String... words) {
     return Said.command(DATABASE, words);
   }
 
@@ -51,71 +56,22 @@ final class QueueLoad {
     if (open.get(open.size() - 1) >= MOST_OPEN || ++operations % MOST_OPERATIONS == 0) {
       open.add(0);
     }
-    int pair = open.size() - 1;
-    int first = sim.random().nextInt(2);
-    String one = key(2 * pair + first);
-    String other = key(2 * pair + 1 - first);
-    String element = "e" + ++elements;
-    String seconds = "0." + sim.random().nextInt(1, 9);
-    List<Integer> both = List.of(first, 1 - first);
-    switch (sim.random().nextInt(12)) {
-      case 0, 1, 2 ->
-          record(
-              node,
-              pair,
-              new ListsModel.Push(List.of(first), element),
-              send(node, command("rpush", one, element)));
-      case 3 ->
-          record(
-              node,
-              pair,
-              new ListsModel.Push(both, element),
-              send(
-                  node,
-                  Said.multi(command("rpush", one, element), command("rpush", other, element))));
-      case 4 ->
-          record(node, pair, new ListsModel.Pop(List.of(first)), send(node, command("lpop", one)));
-      case 5 ->
-          record(
-              node,
-              pair,
-              new ListsModel.Pop(both),
-              send(node, command("lmpop", "2", one, other, "left")));
-      case 6 ->
-          record(
-              node,
-              pair,
-              new ListsModel.Move(first),
-              send(node, command("lmove", one, other, "left", "right")));
-      case 7 ->
-          record(
-              node,
-              pair,
-              new ListsModel.Move(first),
-              block(node, command("blmove", one, other, "left", "right", seconds)));
-      case 8, 9 ->
-          record(
-              node,
-              pair,
-              new ListsModel.Pop(List.of(first)),
-              block(node, command("blpop", one, seconds)));
-      case 10 ->
-          record(
-              node,
-              pair,
-              new ListsModel.Pop(both),
-              block(node, command("blpop", one, other, seconds)));
-      default -> record(node, pair, new ListsModel.Read(), world.call(node, read(pair)));
-    }
+    step(node, open.size() - 1, sim.random().nextInt(2), "e" + ++elements);
   }
 
-  private static byte[] read(int pair) {
-    return Said.multi(
-        command("lrange", key(2 * pair), "0", "-1"),
-        command("lrange", key(2 * pair + 1), "0", "-1"));
-  }
+  /** Begins an operation that names the pair's key 0 or 1 first. The element is a new one. */
+  abstract void step(String node, int pair, int first, String element);
 
-  private CompletableFuture<byte[]> block(String node, byte[] command) {
+  /** The command that shows all of a pair. */
+  abstract byte[] read(int pair);
+
+  /** A reply as the model gives it. */
+  abstract String output(Object input, byte[] reply);
+
+  /** An operation that waits for several keys, as one on each; empty for other operations. */
+  abstract List<?> ofEachKey(Object input);
+
+  CompletableFuture<byte[]> block(String node, byte[] command) {
     return hubs.block(node, command, sim.random().nextBoolean())
         .thenApply(
             reply -> {
@@ -125,7 +81,7 @@ final class QueueLoad {
   }
 
   /** Now and then under a number, and again at another node. */
-  private CompletableFuture<byte[]> send(String node, byte[] command) {
+  CompletableFuture<byte[]> send(String node, byte[] command) {
     if (sim.random().nextInt(5) > 0) {
       return world.call(node, command);
     }
@@ -140,7 +96,7 @@ final class QueueLoad {
                     new StoreWorld.CallFailed(CallFailure.UNKNOWN_OUTCOME)));
   }
 
-  private void record(String node, int pair, Object input, CompletionStage<byte[]> reply) {
+  void record(String node, int pair, Object input, CompletionStage<byte[]> reply) {
     long began = sim.now().toNanos();
     History.Operation operation = history.invoke(node, "pair " + pair, input, began);
     open.set(pair, open.get(pair) + 1);
@@ -156,28 +112,16 @@ final class QueueLoad {
             return;
           }
           open.set(pair, open.get(pair) - 1);
-          if (Resp.isNull(bytes) && input instanceof ListsModel.Pop pop) {
+          if (Resp.isNull(bytes) && !ofEachKey(input).isEmpty()) {
             // A wait sees each of its keys empty, but not at one moment.
             operation.failed(now);
-            pop.lists()
-                .forEach(
-                    list ->
-                        history
-                            .invoke(node, "pair " + pair, new ListsModel.Pop(List.of(list)), began)
-                            .ok(null, now));
+            ofEachKey(input)
+                .forEach(part -> history.invoke(node, "pair " + pair, part, began).ok(null, now));
           } else {
             world.require(bytes[0] != '-', "no command fails", Said.shown(bytes));
             operation.ok(output(input, bytes), now);
           }
         });
-  }
-
-  private static String output(Object input, byte[] reply) {
-    String shown = Said.shown(reply);
-    if (input instanceof ListsModel.Push || Resp.isNull(reply)) {
-      return null;
-    }
-    return input instanceof ListsModel.Read ? shown : shown.substring(shown.lastIndexOf(' ') + 1);
   }
 
   /** In the quiet end. */
@@ -188,11 +132,11 @@ final class QueueLoad {
           "all can be read",
           () -> {
             CompletableFuture<byte[]> reply = world.call("n1", read(read));
-            record("n1", read, new ListsModel.Read(), reply);
+            record("n1", read, readInput, reply);
             return reply;
           },
           any -> true);
     }
-    Linearizability.check(history, new ListsModel());
+    Linearizability.check(history, model);
   }
 }

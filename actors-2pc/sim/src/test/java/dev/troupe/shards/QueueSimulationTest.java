@@ -14,16 +14,18 @@ import org.apache.pekko.actor.Cancellable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Lists, blocked workers and subscribers under the usual faults. The store of every third seed
- * stays one group; in the others shards move all the time. {@code -Dsim.seeds=N} plays more seeds.
+ * Queues, blocked workers and subscribers under the usual faults. Four seeds with lists and four
+ * with consumer groups take turns. The store of every third seed stays one group; in the others
+ * shards move all the time. {@code -Dsim.seeds=N} plays more seeds.
  */
 public class QueueSimulationTest {
   @Test
   void runsHoldWhateverGoesWrongAndReachEveryPart() {
     Counts all =
-        SimSeeds.upTo(4).mapToObj(QueueSimulationTest::run).reduce(Counts.NONE, Counts::plus);
+        SimSeeds.upTo(6).mapToObj(QueueSimulationTest::run).reduce(Counts.NONE, Counts::plus);
     assertThat(all.byName())
-        .containsKeys("blocked pops", "waits in vain", "messages", "trials", "shards moved");
+        .containsKeys(
+            "blocked pops", "waits in vain", "messages", "trials", "shards moved", "claims");
   }
 
   public static Counts run(long seed) {
@@ -33,7 +35,8 @@ public class QueueSimulationTest {
     try (StoreWorld world = (StoreWorld) database.world()) {
       Sim sim = world.sim;
       SimulatedHubs hubs = new SimulatedHubs(world);
-      QueueLoad queues = new QueueLoad(world, hubs);
+      QueueLoad queues =
+          (seed - 1) / 4 % 2 == 0 ? new ListLoad(world, hubs) : new GroupLoad(world, hubs);
       MessageLoad messages = new MessageLoad(world, hubs);
       boolean grows = seed % 3 != 0;
       List<Cancellable> events =

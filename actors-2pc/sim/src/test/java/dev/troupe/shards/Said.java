@@ -99,4 +99,9 @@ record Said(List<String> words, int database) implements Words {
   public boolean hasTypes() {
     return true;
   }
+
+  @Override
+  public boolean hasRevision6() {
+    return true;
+  }
 }

@@ -14,7 +14,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class Missing {
 
   /**
-   * Of revision 4; revision 5 has many of them. Only commands on data: clients try the others, and
+   * Of revision 4; later ones have many of them. Only commands on data: clients try the others, and
    * fall back on "ERR unknown command".
    */
   private static final Set<String> COMMANDS =
@@ -39,7 +39,22 @@ public final class Missing {
           fcall fcall_ro migrate publish sort sort_ro spublish swapdb"""
               .split("\\s+"));
 
+  /** The missing commands that Redis 6.0 lacks, too. */
+  private static final Set<String> RECENT =
+      Set.of(
+          """
+          hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat hpexpiretime
+          hpttl hsetex httl geosearch geosearchstore fcall fcall_ro sort_ro spublish"""
+              .split("\\s+"));
+
   private Missing() {}
+
+  /**
+   * True for a command that libraries try, and do without if they get the error of an old Redis.
+   */
+  public static boolean isProbedFor(Words c) {
+    return RECENT.contains(c.excerpt(0).toLowerCase(Locale.ROOT));
+  }
 
   /** Throws if argument 0 names a command on data that only Redis has. */
   public static void refuseCommand(Words c) throws CommandException {

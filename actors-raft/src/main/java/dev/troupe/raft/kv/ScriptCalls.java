@@ -3,6 +3,7 @@ package dev.troupe.raft.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.command.Command;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -149,7 +150,7 @@ final class ScriptCalls {
     if (form.name().equals("publish")) {
       share.published(command.length(1) + command.length(2));
     }
-    if (form.flags().contains("denyoom")) {
+    if (Command.grows(form.flags(), command)) {
       if (access == Access.SHRINK && !hasWritten) { // as in Redis: never half-way
         throw CommandException.outOfMemory();
       }

@@ -3,6 +3,7 @@ package dev.troupe.raft.kv;
 import dev.troupe.raft.kv.SlotTable.Entry;
 import dev.troupe.raft.kv.command.Effort;
 import dev.troupe.raft.kv.value.Aggregate;
+import dev.troupe.raft.kv.value.StreamValue;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Objects;
@@ -187,18 +188,21 @@ final class Store {
     if (isNew && entry != null) {
       noteExpiry(key);
     }
-    if (content instanceof Aggregate value && wakesClients(value, isNew ? null : entry.content)) {
+    if (wakesClients(content, isNew ? null : entry.content)) {
       feed.add(new FeedEvent(key.copy(), null));
     }
     write(key, entry, content, deadline, versions.now());
   }
 
   /** Those that wait for a list wake each other while it has items. */
-  private static boolean wakesClients(Aggregate value, Object before) {
+  private static boolean wakesClients(Object content, Object before) {
+    if (!(content instanceof Aggregate value)) {
+      return StreamValue.hasGroups(before);
+    }
     return switch (value.type()) {
       case LIST, ZSET -> !value.getClass().isInstance(before);
-      case STREAM -> true;
-      default -> false;
+      case STREAM -> ((StreamValue) value).wakesReaders(before);
+      default -> StreamValue.hasGroups(before);
     };
   }
 
@@ -258,6 +262,9 @@ final class Store {
     boolean wasThere = entry.deadline > hiddenUntil;
     if (!wasThere) {
       noteExpiry(key);
+    }
+    if (wakesClients(null, entry.content)) {
+      feed.add(new FeedEvent(key.copy(), null));
     }
     versions.remove(entry.hash);
     moveDeadline(key.table(), entry, NEVER);

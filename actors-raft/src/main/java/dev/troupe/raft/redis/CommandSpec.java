@@ -4,6 +4,7 @@ import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.command.CollectionCommands;
+import dev.troupe.raft.kv.command.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -52,6 +53,11 @@ record CommandSpec(
 
   boolean fits(int arguments) {
     return KvSyntax.fits(arity, arguments);
+  }
+
+  /** True if a full store refuses it. */
+  boolean grows(RespCommand command) {
+    return Command.grows(flags, command);
   }
 
   boolean hasFlag(String flag) {

@@ -208,7 +208,7 @@ final class CommandTable {
               ? Blocking.of(KvParts.invocation(request.payload).orElseThrow())
               : Optional.empty();
       if (blocking.isPresent()) {
-        connection.hubCommands().block(blocking.get());
+        connection.hubCommands().block(spec, blocking.get());
       } else {
         connection.request(request);
       }
@@ -224,7 +224,7 @@ final class CommandTable {
       RedisConnection connection, CommandSpec spec, OnKeys body, RespCommand command)
       throws CommandException {
     Front front = connection.front();
-    if (front.isFull() && spec.hasFlag("denyoom")) {
+    if (front.isFull() && spec.grows(command)) {
       throw front.whyFull();
     }
     byte[] payload = Databases.scope(command.database(), body.encode(command, front.limits));
@@ -260,7 +260,9 @@ final class CommandTable {
   static CommandSpec known(RespCommand command) throws CommandException {
     CommandSpec spec = find(command, 0);
     if (spec == null) {
-      Missing.refuseCommand(command);
+      if (!Missing.isProbedFor(command)) {
+        Missing.refuseCommand(command);
+      }
       throw new CommandException(unknown(command));
     }
     if (!spec.fits(command.count())) {

@@ -70,7 +70,7 @@ final class HubCommands implements Subscriber {
     connection.wake();
   }
 
-  void block(Blocking command) {
+  void block(CommandSpec spec, Blocking command) {
     busy = true;
     next =
         () -> {
@@ -80,16 +80,19 @@ final class HubCommands implements Subscriber {
               hub.block(
                   command,
                   expectsElement,
-                  outcome -> loop.execute(() -> onOutcome(command, outcome)));
+                  outcome -> loop.execute(() -> onOutcome(spec, command, outcome)));
         };
   }
 
-  private void onOutcome(Blocking command, Hub.Outcome outcome) {
+  private void onOutcome(CommandSpec spec, Blocking command, Hub.Outcome outcome) {
     cancel = null;
     client.blocked = false;
     front.blocked.decrementAndGet();
     byte[] reply = outcome.failure() == null ? outcome.reply() : Failures.reply(outcome.failure());
     expectsElement = reply != null && reply[0] != '-' && !Resp.isNull(reply);
+    if (reply != null && reply[0] == '-') {
+      front.stats.of(spec).failed.increment();
+    }
     if (gone && expectsElement) {
       hub.giveBack(command, reply);
     }

@@ -96,7 +96,7 @@ final class TransactionCommands {
     try {
       if (spec.body() instanceof OnKeys onKeys && !spec.looksAtAllKeys()) {
         Request request = CommandTable.encode(connection, spec, onKeys, c);
-        transaction.queue(request, spec.hasFlag("denyoom"));
+        transaction.queue(request, spec.grows(c));
       } else if (spec.body() instanceof Immediate immediate) {
         transaction.queue(immediate.reply(c));
       } else if (spec.name().equals("cluster") && !SlotCommands.handles(c)) {

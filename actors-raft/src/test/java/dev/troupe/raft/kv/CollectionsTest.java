@@ -46,7 +46,7 @@ class CollectionsTest {
   private final Kv kv = new Kv();
 
   /** A script has the table of commands, and its limits are those of a node. */
-  private static byte[] script(int flags, String source, String... arguments) {
+  static byte[] script(int flags, String source, String... arguments) {
     byte[] limits =
         ByteBuffer.allocate(20)
             .putInt(LIMITS.maxKeyBytes())

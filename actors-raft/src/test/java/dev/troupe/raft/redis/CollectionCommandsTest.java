@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.Databases;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +57,13 @@ class CollectionCommandsTest {
         "SELECT 1;WATCH h;HSET h f v;MULTI;EXEC | +OK;+OK;:1;+OK;nil array",
         "SELECT 1;EVAL return(redis.call('incr',KEYS[1])..KEYS[1]) 1 k;GET k | +OK;1k;1",
         "COMMAND GETKEYS ZUNIONSTORE d 2 a b WEIGHTS 1 2;COMMAND GETKEYS XREAD STREAMS a b 0 0 | [d, a, b];[a, b]",
-        "XGROUP CREATE x g 0 | -UNSUPPORTED unknown command 'XGROUP': the store lacks this command of Redis"
+        "XGROUP CREATE x g $ MKSTREAM;XADD x 1 f v;XREADGROUP GROUP g c STREAMS x >;XPENDING x g;XACK x g 1 1;XPENDING x g | +OK;1-0;[[x, [[1-0, [f, v]]]]];[:1, 1-0, 1-0, [[c, 1]]];:1;[:0, nil, nil, nil array]",
+        "SELECT 1;XADD x 1 f v;XGROUP CREATE x g 0;XCLAIM x g c 0 1 FORCE JUSTID;XCLAIM x g d 9000 1;XDEL x 1;XREADGROUP GROUP g c BLOCK 0 STREAMS x 0;XAUTOCLAIM x g d 0 0 | +OK;1-0;+OK;[1-0];[];:1;[[x, [[1-0, nil array]]]];[0-0, [], [1-0]]",
+        "XADD x 1 f v;XGROUP CREATE x g 0;XINFO GROUPS x | 1-0;+OK;[[name, g, consumers, :0, pending, :0, last-delivered-id, 0-0, entries-read, nil, lag, :1]]",
+        "COMMAND GETKEYS XREADGROUP NOACK GROUP streams streams STREAMS a >;COMMAND GETKEYS BITOP OR d a | [a];[d, a]",
+        "SET a abc;SET b C;BITCOUNT a;BITCOUNT a 2 9 BIT;BITPOS a 1 1;BITOP OR d a b;GET d;BITOP NOT d none;EXISTS d | +OK;+OK;:10;:3;:9;:3;cbc;:0;:0",
+        "SORT_RO l;PING | -ERR unknown command 'SORT_RO', with args beginning with: 'l' ;+PONG",
+        "PFADD p a | -UNSUPPORTED unknown command 'PFADD': the store lacks this command of Redis"
       })
   void answers(String commands, String replies) {
     String[] expected = replies.split(";", -1);
@@ -101,6 +108,42 @@ class CollectionCommandsTest {
         .allMatch(reply -> reply.startsWith("-UNSUPPORTED") && reply.contains("once all members"));
     assertThat(client.commands("EVAL return(redis.pcall('sadd','s','m')) 0", "SELECT 1").replies(2))
         .allMatch(reply -> reply.startsWith("-"));
+  }
+
+  @Test
+  void aFullStoreStillServesItsConsumerGroups() {
+    try (Redis small = Redis.start("troupe.kv.max-bytes = 400");
+        RawClient worker = small.connect()) {
+      worker.commands("XGROUP CREATE x g 0 MKSTREAM", "XADD x 1 f v").replies(2);
+      assertThat(
+              worker
+                  .commands("XGROUP CREATE x h 0", "XGROUP CREATECONSUMER x g c", "BITOP NOT a b")
+                  .replies(3))
+          .allMatch(reply -> reply.startsWith("-OOM"));
+      assertThat(
+              worker
+                  .commands(
+                      "XREADGROUP GROUP g c BLOCK 9 STREAMS x >",
+                      "XCLAIM x g d 0 1 JUSTID",
+                      "XACK x g 1",
+                      "XGROUP DESTROY x g")
+                  .replies(4))
+          .containsExactly("[[x, [[1-0, [f, v]]]]]", "[1-0]", ":1", ":1");
+    }
+  }
+
+  @Test
+  void aBlockedReaderGetsABacklogInPartsThatFitAReply() {
+    try (Redis small = Redis.start("troupe.kv.max-reply-bytes = 2 MiB");
+        RawClient worker = small.connect()) {
+      worker.ask("XGROUP CREATE x g 0 MKSTREAM");
+      IntStream.rangeClosed(1, 6)
+          .forEach(id -> worker.ask("XADD x " + id + " f " + "v".repeat(400_000)));
+      assertThat(worker.ask("XREADGROUP GROUP g c STREAMS x >")).startsWith("-TOOLARGE");
+      assertThat(worker.ask("XREADGROUP GROUP g c BLOCK 0 STREAMS x >").replace("v", ""))
+          .isEqualTo("[[x, [[1-0, [f, ]], [2-0, [f, ]]]]]");
+      assertThat(worker.ask("XPENDING x g")).startsWith("[:2,");
+    }
   }
 
   @Test

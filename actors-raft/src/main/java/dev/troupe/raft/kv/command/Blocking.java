@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -24,12 +25,19 @@ public final class Blocking {
 
   private static final long WORD_OVERHEAD = 32;
 
+  /**
+   * A reader without COUNT gets a long backlog in parts, where one reply would be refused for ever.
+   */
+  private static final long READ_BYTES = 16 << 20;
+
   private final long timeoutMillis;
   private final boolean lowEnd;
   private final List<byte[]> keys;
+  private final ReadOptions read; // null unless it reads streams
   private Invocation command;
 
-  private Blocking(Invocation command, long timeoutMillis, boolean lowEnd) {
+  private Blocking(Invocation command, long timeoutMillis, boolean lowEnd, ReadOptions read) {
+    this.read = read;
     this.command = command;
     this.timeoutMillis = timeoutMillis;
     this.lowEnd = lowEnd;
@@ -41,21 +49,36 @@ public final class Blocking {
   public static Optional<Blocking> of(Invocation command) throws CommandException {
     WordList c = new WordList(command.words());
     Command declared = command.command();
-    if (!declared.writes()) {
-      long block = StreamQueries.ReadOptions.of(c).blockMillis();
-      return block < 0 ? Optional.empty() : Optional.of(new Blocking(command, block, true));
+    if (declared.keys().equals(KeySpec.STREAMS)) {
+      return ofStreams(command, c);
     } else if (declared.keys().countAt() > 0) {
       MultiPop pop =
           declared.group().equals("list")
               ? MultiPop.of(c, 2, "left", "right")
               : MultiPop.of(c, 2, "min", "max");
-      return Optional.of(new Blocking(command, c.timeout(1), pop.lowEnd()));
+      return Optional.of(new Blocking(command, c.timeout(1), pop.lowEnd(), null));
     }
     boolean lowEnd =
         declared.has(Command.Trait.MOVES)
             ? ListPops.Ends.of(c).fromLeft()
             : declared.name().equals("blpop");
-    return Optional.of(new Blocking(command, c.timeout(c.count() - 1), lowEnd));
+    return Optional.of(new Blocking(command, c.timeout(c.count() - 1), lowEnd, null));
+  }
+
+  private static Optional<Blocking> ofStreams(Invocation command, WordList c)
+      throws CommandException {
+    ReadOptions read = ReadOptions.of(c);
+    int[] keys = command.keyPositions();
+    boolean ofHistory =
+        read.groupAt() > 0 && IntStream.of(keys).anyMatch(key -> !c.is(key + keys.length, ">"));
+    if (read.blockMillis() < 0 || ofHistory) {
+      return Optional.empty();
+    }
+    // A reply takes up to twice the memory of its entries.
+    long share = 1 + Math.min(READ_BYTES, command.room() / 2) / keys.length;
+    return Optional.of(
+        new Blocking(
+            command.withExtra(command.revision6() ? share : 0), read.blockMillis(), true, read));
   }
 
   /** 0 is for ever. */
@@ -70,7 +93,14 @@ public final class Blocking {
 
   /** The type for which it waits. */
   public ValueType type() {
-    return !consumes() ? ValueType.STREAM : isOfLists() ? ValueType.LIST : ValueType.ZSET;
+    return read != null ? ValueType.STREAM : isOfLists() ? ValueType.LIST : ValueType.ZSET;
+  }
+
+  /** The consumer group for which it reads, or null. */
+  public String group() {
+    return read == null || read.groupAt() == 0
+        ? null
+        : new WordList(command.words()).text(read.groupAt());
   }
 
   /** False for XREAD, whose entries stay for other readers. */
@@ -90,6 +120,16 @@ public final class Blocking {
 
   /** The query for one of its keys. */
   public byte[] probe(int key) {
+    if (group() != null) {
+      List<byte[]> words = command.words();
+      return command
+          .sibling(
+              "troupe.xunread",
+              keys.get(key),
+              words.get(read.groupAt()),
+              words.get(read.groupAt() + 1))
+          .encode();
+    }
     return (consumes()
             ? command.sibling(isOfLists() ? "llen" : "zcard", keys.get(key))
             : command.sibling(
@@ -99,14 +139,15 @@ public final class Blocking {
 
   /**
    * How many waiters a key can serve, by the reply to its probe; negative if an attempt would get
-   * an error. The first probe of a stream settles what {@code $} means.
+   * an error, or create its consumer. The first probe of a stream settles what {@code $} means.
    */
   public long available(int key, byte[] reply) {
-    if (reply[0] == '-') {
+    if (reply[0] == '-' || Resp.isNull(reply)) {
       return -1;
     }
     if (consumes()) {
-      return new ReplyWalk(reply).step();
+      long elements = new ReplyWalk(reply).step();
+      return read == null || elements == 0 ? elements : 1 + (elements - 1) / read.count();
     }
     List<byte[]> newest = ReplyWalk.elements(reply);
     byte[] last =

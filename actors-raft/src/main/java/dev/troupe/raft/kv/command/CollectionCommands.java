@@ -20,6 +20,12 @@ public final class CollectionCommands {
     SortedSetAlgebra.declare(new Declarations("sortedset", ALL));
     StreamCommands.declare(new Declarations("stream", ALL));
     StreamQueries.declare(new Declarations("stream", ALL));
+    StreamInfo.declare(new Declarations("stream", ALL));
+    GroupCommands.declare(new Declarations("stream", ALL));
+    GroupReads.declare(new Declarations("stream", ALL));
+    PendingQueries.declare(new Declarations("stream", ALL));
+    Claim.declare(new Declarations("stream", ALL));
+    BitCommands.declare(new Declarations("bitmap", ALL));
     BitFields.declare(new Declarations("bitmap", ALL));
     new Declarations("pubsub", ALL)
         .add(

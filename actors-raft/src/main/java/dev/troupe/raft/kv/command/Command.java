@@ -40,6 +40,15 @@ public record Command(
   /** Makes the reply, in RESP3. If it throws, the command has no effect. */
   public interface Action {
     byte[] run(Execution c) throws CommandException;
+
+    /** Refuses words before they are proposed or queued. */
+    default void check(Words c) throws CommandException {}
+  }
+
+  /** True if a full store refuses these words, whose command has these flags. */
+  public static boolean grows(List<String> flags, Words c) {
+    return flags.contains("denyoom")
+        || (c.is(0, "xgroup") && (c.is(1, "create") || c.is(1, "createconsumer")));
   }
 
   public boolean writes() {

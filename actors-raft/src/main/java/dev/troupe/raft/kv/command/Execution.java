@@ -132,6 +132,12 @@ public final class Execution extends WordList {
     return Resp.integer(value.size());
   }
 
+  /** An empty string removes the key. */
+  byte[] store(int key, byte[] string) {
+    writes.add(new Write(bytes(key), string.length == 0 ? null : string, false));
+    return Resp.integer(string.length);
+  }
+
   private static Aggregate orNothing(Aggregate value) {
     return value.isEmpty() && value.type() != ValueType.STREAM ? null : value;
   }

@@ -20,7 +20,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param resp2 its client speaks RESP2, in which some replies have another shape
  * @param room the largest reply, in bytes
  * @param extra a seed; for PUBLISH the subscribers at the client's node; for BITFIELD the largest
- *     value
+ *     value; for a blocked read of streams the bytes to take from each
  * @param revision6 see {@link KvCommand#REVISION_6}
  */
 @InternalApi
@@ -42,6 +42,7 @@ public record Invocation(
               + command.name()
               + "' is served once all members of the group are known to run a version that has it; not executed");
     }
+    command.action().check(c);
     List<byte[]> words = new ArrayList<>(c.count());
     words.add(command.name().getBytes(ISO_8859_1));
     for (int i = 1; i < c.count(); i++) {
@@ -75,7 +76,7 @@ public record Invocation(
             | (resp2 ? RESP2 : 0)
             | (revision6 ? KvCommand.REVISION_6 : 0)
             | (command.has(Command.Trait.BULKY) ? BULKY : 0)
-            | (command.flags().contains("denyoom") ? GROWS : 0);
+            | (Command.grows(command.flags(), new WordList(words)) ? GROWS : 0);
     KvOp op = command.writes() ? KvOp.COLLECTION_WRITE : KvOp.COLLECTION_QUERY;
     return KvCommand.encode(op, flags, room, extra, words.toArray(byte[][]::new));
   }

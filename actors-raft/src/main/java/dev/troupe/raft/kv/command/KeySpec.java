@@ -18,6 +18,8 @@ public record KeySpec(int first, int last, int countAt) {
   static final KeySpec ONE = new KeySpec(1, 1, 0);
   static final KeySpec TWO = new KeySpec(1, 2, 0);
   static final KeySpec ALL = new KeySpec(1, -1, 0);
+  static final KeySpec SECOND = new KeySpec(2, 2, 0);
+  static final KeySpec FROM_SECOND = new KeySpec(2, -1, 0);
   static final KeySpec BEFORE_TIMEOUT = new KeySpec(1, -2, 0);
 
   /** The first half of the words behind STREAMS. */
@@ -33,13 +35,13 @@ public record KeySpec(int first, int last, int countAt) {
       return new int[] {1};
     }
     IntStream fixed =
-        first == 0
+        first == 0 || first >= c.count()
             ? IntStream.empty()
             : IntStream.rangeClosed(first, last < 0 ? c.count() + last : last);
     if (countAt == 0) {
       return fixed.toArray();
     }
-    int from = (countAt > 0 ? countAt : StreamQueries.streamsAt(c)) + 1;
+    int from = (countAt > 0 ? countAt : ReadOptions.streamsAt(c)) + 1;
     long count = countAt > 0 ? count(c) : (c.count() - from) / 2;
     return count < 0 || count > c.count() - from
         ? fixed.toArray()

@@ -1,12 +1,16 @@
 package dev.troupe.raft.kv.command;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.kv.Resp;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,6 +30,11 @@ public record Pieces(List<byte[]> trials, Function<List<byte[]>, Outcome> combin
 
   private static final byte[] ONE = {'1'};
 
+  /**
+   * A blocked reader takes no more from all its streams, since the replies must fit a log entry.
+   */
+  private static final long READ_BYTES = 256 << 10;
+
   /** A command whose keys are all in one group. */
   public static Pieces whole(byte[] command) {
     List<byte[]> effects = KvCommand.op(command).isQuery() ? List.of() : List.of(command);
@@ -39,6 +48,8 @@ public record Pieces(List<byte[]> trials, Function<List<byte[]>, Outcome> combin
     } else if (command.command().has(Command.Trait.MOVES)) {
       return Optional.of(
           command.command().group().equals("set") ? setMove(command) : listMove(command));
+    } else if (command.command().keys().equals(KeySpec.STREAMS)) {
+      return Optional.of(eachStream(command));
     }
     return Optional.empty();
   }
@@ -72,6 +83,45 @@ public record Pieces(List<byte[]> trials, Function<List<byte[]>, Outcome> combin
           }
           return new Outcome(replies.get(0), List.of());
         });
+  }
+
+  private static Pieces eachStream(Invocation command) {
+    try {
+      ReadOptions.of(new WordList(command.words()));
+    } catch (CommandException e) {
+      return failing(e);
+    }
+    int[] keys = command.keyPositions();
+    Invocation bounded = command.withExtra(Math.min(command.extra(), 1 + READ_BYTES / keys.length));
+    List<byte[]> trials = new ArrayList<>();
+    for (int key : keys) {
+      List<byte[]> words = new ArrayList<>(command.words().subList(0, keys[0]));
+      Collections.addAll(words, command.words().get(key), command.words().get(key + keys.length));
+      trials.add(bounded.withWords(words).encode());
+    }
+    List<byte[]> effects = command.command().writes() ? trials : List.of();
+    return new Pieces(
+        trials,
+        replies ->
+            replies.stream()
+                .filter(reply -> reply[0] == '-')
+                .findFirst()
+                .map(error -> new Outcome(error, List.of()))
+                .orElseGet(() -> new Outcome(joined(replies), effects)));
+  }
+
+  /** Each reply is null, or an array or map with one stream. */
+  private static byte[] joined(List<byte[]> replies) {
+    List<byte[]> found = replies.stream().filter(reply -> !Resp.isNull(reply)).toList();
+    if (found.isEmpty()) {
+      return replies.get(0);
+    }
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.write(found.get(0)[0]);
+    out.writeBytes((found.size() + "\r\n").getBytes(ISO_8859_1));
+    int head = "*1\r\n".length();
+    found.forEach(reply -> out.write(reply, head, reply.length - head));
+    return out.toByteArray();
   }
 
   private static Pieces listMove(Invocation command) {

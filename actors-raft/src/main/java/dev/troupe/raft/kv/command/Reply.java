@@ -6,6 +6,7 @@ import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.Scores;
+import dev.troupe.raft.kv.value.StreamId;
 import java.util.Arrays;
 import java.util.List;
 
@@ -47,6 +48,19 @@ final class Reply {
   /** Null for none. */
   Reply bulk(byte[] value) throws CommandException {
     return raw(value == null ? Resp.NULL : Resp.bulk(value));
+  }
+
+  /** A bulk string with one byte for each character. */
+  Reply word(String text) throws CommandException {
+    return bulk(text.getBytes(ISO_8859_1));
+  }
+
+  Reply id(StreamId id) throws CommandException {
+    return word(id.toString());
+  }
+
+  Reply nullArray() throws CommandException {
+    return raw(Execution.nullArray(resp2));
   }
 
   Reply score(double score) throws CommandException {
@@ -99,11 +113,15 @@ final class Reply {
     return raw((type + Long.toString(number) + "\r\n").getBytes(ISO_8859_1));
   }
 
-  private Reply raw(byte[] more) throws CommandException {
-    if ((long) size + more.length > room) {
+  void requireRoom(long more) throws CommandException {
+    if (size + more > room) {
       throw CommandException.refusal(
           "TOOLARGE the reply would be larger than troupe.kv.max-reply-bytes; not executed");
     }
+  }
+
+  private Reply raw(byte[] more) throws CommandException {
+    requireRoom(more.length);
     effort.charge((long) WORK_PER_ELEMENT + more.length / BYTES_PER_WORK);
     if (size + more.length > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(2 * size, size + more.length));

@@ -19,6 +19,10 @@ record Span(int from, int to) {
     return new Span(from, Math.max(from, to));
   }
 
+  static <T> List<T> first(long count, List<T> all) {
+    return all.subList(0, (int) Math.min(count, all.size()));
+  }
+
   int size() {
     return to - from;
   }

@@ -39,8 +39,9 @@ final class StreamCommands {
     StreamValue stream = before == null ? StreamValue.EMPTY : before;
     StreamId id = newId(stream.lastId(), given, counts, c.nowMillis());
     c.charge(Effort.CHANGE + (long) fields);
+    long added = Math.min(Long.MAX_VALUE - 1, stream.entriesAdded()) + 1;
     stream = stream.extend(List.of(StreamValue.entry(id, c.from(options.end + 1)))).withLastId(id);
-    c.update(1, before, options.trim(c, stream));
+    c.update(1, before, counted(c, options.trim(c, stream), added));
     return Resp.bulk(id.toString());
   }
 
@@ -93,14 +94,22 @@ final class StreamCommands {
   }
 
   private static byte[] removed(Execution c, StreamValue before, StreamValue after) {
-    c.update(1, before, after);
+    if (after.size() < before.size()) {
+      c.update(1, before, counted(c, after, before.entriesAdded()));
+    }
     return Resp.integer(before.size() - after.size());
   }
 
-  /** ENTRIESADDED is checked and dropped: only XINFO and consumer groups would show it. */
+  /**
+   * Members that lack revision 6 keep no count, so it begins with the first command of that one.
+   */
+  private static StreamValue counted(Execution c, StreamValue stream, long added) {
+    return c.hasRevision6() || stream.countsEntries() ? stream.withEntriesAdded(added) : stream;
+  }
+
   private static byte[] setId(Execution c) throws CommandException {
     StreamId id = StreamIds.parse(c.excerpt(2), 0);
-    long added = Long.MAX_VALUE;
+    long added = -1;
     StreamId deleted = StreamId.MIN;
     for (int i = 3; i < c.count(); i += 2) {
       if (i + 1 == c.count()) {
@@ -128,14 +137,14 @@ final class StreamCommands {
       throw new CommandException(
           "ERR The ID specified in XSETID is smaller than the target stream top item");
     }
-    if (added < stream.size()) {
+    if (added >= 0 && added < stream.size()) {
       throw new CommandException(
           "ERR The entries_added specified in XSETID is smaller than the target stream length");
     }
     c.update(
         1,
         stream,
-        stream
+        counted(c, stream, added < 0 ? stream.entriesAdded() : added)
             .withLastId(id)
             .withLastDeleted(deleted.equals(StreamId.MIN) ? stream.lastDeleted() : deleted));
     return Resp.OK;

@@ -2,6 +2,7 @@ package dev.troupe.raft.kv.command;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.value.StreamId;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads the ids of stream entries. */
@@ -12,17 +13,22 @@ final class StreamIds {
 
   /** An id in digits, whose sequence number may be missing. */
   static StreamId parse(String text, long missingSequence) throws CommandException {
+    return tryParse(text, missingSequence).orElseThrow(StreamIds::invalid);
+  }
+
+  static Optional<StreamId> tryParse(String text, long missingSequence) {
     var parts = ID.matcher(text);
-    try {
-      if (parts.matches()) {
-        return new StreamId(
-            Long.parseUnsignedLong(parts.group(1)),
-            parts.group(2) == null ? missingSequence : Long.parseUnsignedLong(parts.group(2)));
-      }
-    } catch (NumberFormatException tooLarge) {
-      throw invalid();
+    if (!parts.matches()) {
+      return Optional.empty();
     }
-    throw invalid();
+    try {
+      return Optional.of(
+          new StreamId(
+              Long.parseUnsignedLong(parts.group(1)),
+              parts.group(2) == null ? missingSequence : Long.parseUnsignedLong(parts.group(2))));
+    } catch (NumberFormatException tooLarge) {
+      return Optional.empty();
+    }
   }
 
   /** An end of a range, which is included in it. */

@@ -1,10 +1,7 @@
 package dev.troupe.raft.kv.command;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
-import dev.troupe.raft.kv.Words;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.StreamId;
 import dev.troupe.raft.kv.value.StreamValue;
@@ -51,61 +48,30 @@ final class StreamQueries {
     return entries(c.reply(), span.part(0, count, reversed).in(stream, reversed)).done();
   }
 
-  private static Reply entries(Reply reply, List<Element> entries) throws CommandException {
+  static Reply entries(Reply reply, List<Element> entries) throws CommandException {
     reply.array(entries.size());
     for (Element entry : entries) {
-      List<byte[]> fields = StreamValue.fields(entry);
-      reply
-          .array(2)
-          .bulk(StreamId.of(entry.name()).toString().getBytes(ISO_8859_1))
-          .array(fields.size());
-      for (byte[] field : fields) {
-        reply.bulk(field);
-      }
+      entry(reply, entry);
     }
     return reply;
   }
 
-  /** The position of the word STREAMS in XREAD; beyond the last word if it is missing. */
-  static int streamsAt(Words c) {
-    int at = 1;
-    while (at < c.count() && !c.is(at, "streams")) {
-      at += 2;
+  /** An entry without a value is one that is pending, and deleted. */
+  static void entry(Reply reply, Element entry) throws CommandException {
+    reply.array(2).id(StreamId.of(entry.name()));
+    if (entry.value() == null) {
+      reply.nullArray();
+      return;
     }
-    return at;
-  }
-
-  /**
-   * The options of XREAD.
-   *
-   * @param blockMillis negative without BLOCK
-   */
-  record ReadOptions(long count, long blockMillis) {
-    static ReadOptions of(WordList c) throws CommandException {
-      int streamsAt = streamsAt(c);
-      long count = 0;
-      long block = -1;
-      for (int i = 1; i < Math.min(streamsAt, c.count() - 1); i += 2) {
-        if (c.either(i, "count", "block")) {
-          count = c.integer(i + 1);
-        } else if ((block =
-                c.atLeast(i + 1, Long.MIN_VALUE, "ERR timeout is not an integer or out of range"))
-            < 0) {
-          throw new CommandException("ERR timeout is negative");
-        }
-      }
-      if (streamsAt >= c.count() - 1) {
-        throw CommandException.syntax();
-      } else if ((c.count() - streamsAt) % 2 == 0) {
-        throw new CommandException(
-            "ERR Unbalanced 'xread' list of streams: for each stream key an ID, '+', or '$' must be specified.");
-      }
-      return new ReadOptions(count > 0 ? count : Long.MAX_VALUE, block);
+    List<byte[]> fields = StreamValue.fields(entry);
+    reply.array(fields.size());
+    for (byte[] field : fields) {
+      reply.bulk(field);
     }
   }
 
   private static byte[] read(Execution c) throws CommandException {
-    long count = ReadOptions.of(c).count();
+    ReadOptions options = ReadOptions.of(c);
     int[] keys = c.keyPositions();
     Map<Integer, List<Element>> found = new LinkedHashMap<>();
     for (int key : keys) {
@@ -118,9 +84,14 @@ final class StreamQueries {
             default -> stream.countBelow(StreamIds.parse(id, 0), true);
           };
       if (from < stream.size()) {
-        found.put(key, new Span(from, stream.size()).part(0, count, false).in(stream, false));
+        found.put(key, options.entries(c, stream, from));
       }
     }
+    return byStream(c, found);
+  }
+
+  /** The reply of XREAD and XREADGROUP, from the entries by the position of their key. */
+  static byte[] byStream(Execution c, Map<Integer, List<Element>> found) throws CommandException {
     if (found.isEmpty()) {
       return c.nullArray();
     }

@@ -60,6 +60,11 @@ class WordList implements Words {
     throw new UnsupportedOperationException("the seed is the invocation's");
   }
 
+  /** A whole word, with one character for each byte. */
+  String text(int argument) {
+    return new String(bytes(argument), ISO_8859_1);
+  }
+
   /** The words from a position on. */
   List<byte[]> from(int argument) {
     return words.subList(argument, count());

@@ -34,18 +34,19 @@ public final class DumpFormat {
   private static final int ZSET_ZIPLIST = 12;
   private static final int HASH_ZIPLIST = 13;
   private static final int LIST_QUICKLIST = 14;
-  private static final int STREAM = 15;
+  static final int STREAM = 15;
   private static final int HASH_LISTPACK = 16;
   private static final int ZSET_LISTPACK = 17;
   private static final int LIST_QUICKLIST_2 = 18;
-  private static final int STREAM_2 = 19;
+  static final int STREAM_2 = 19;
   private static final int SET_LISTPACK = 20;
-  private static final int STREAM_3 = 21;
-  private static final int STREAM_4 = 26;
-  private static final int STREAM_5 = 27;
+  static final int STREAM_3 = 21;
+  static final int STREAM_4 = 26;
+  static final int STREAM_5 = 27;
   private static final int PLAIN_NODE = 1;
 
   private static final short VERSION = 9; // Redis 5 and later read it
+  private static final short VERSION_OF_STREAM_2 = 10; // Redis 7.0
   private static final int FOOTER = Short.BYTES + Long.BYTES;
   private static final long JONES_POLYNOMIAL = 0x95ac9329ac4bc9b5L;
   private static final long[] CRC = new long[256];
@@ -76,7 +77,6 @@ public final class DumpFormat {
   public static byte[] write(Aggregate value) {
     RdbOutput out = new RdbOutput();
     if (value instanceof StreamValue stream) {
-      out.write(STREAM);
       StreamDump.write(stream, out);
     } else {
       out.write(
@@ -104,7 +104,7 @@ public final class DumpFormat {
   private static byte[] seal(byte[] dump) {
     ByteBuffer footer =
         ByteBuffer.wrap(dump).order(ByteOrder.LITTLE_ENDIAN).position(dump.length - FOOTER);
-    footer.putShort(VERSION).putLong(crc(dump));
+    footer.putShort(dump[0] == STREAM_2 ? VERSION_OF_STREAM_2 : VERSION).putLong(crc(dump));
     return dump;
   }
 
@@ -122,11 +122,14 @@ public final class DumpFormat {
     return in.whole(in::string);
   }
 
-  /** Reads a collection, whose strings may unpack to so many bytes each, and together. */
-  public static Aggregate readCollection(byte[] dump, int maxValueBytes, int maxBytes)
-      throws CommandException {
+  /**
+   * Reads a collection, whose strings may unpack to so many bytes each, and together. Without
+   * {@code withGroups} a stream loses its counters, and must have no consumer groups.
+   */
+  public static Aggregate readCollection(
+      byte[] dump, int maxValueBytes, int maxBytes, boolean withGroups) throws CommandException {
     RdbInput in = open(dump, maxValueBytes, maxBytes);
-    Aggregate value = in.whole(() -> collection(dump[0], in));
+    Aggregate value = in.whole(() -> collection(dump[0], in, withGroups));
     if (value.isEmpty() && value.type() != ValueType.STREAM) {
       throw RdbInput.badFormat();
     }
@@ -142,7 +145,8 @@ public final class DumpFormat {
     return new RdbInput(in.limit(dump.length - FOOTER).position(1), maxValueBytes, maxBytes);
   }
 
-  private static Aggregate collection(int type, RdbInput in) throws CommandException {
+  private static Aggregate collection(int type, RdbInput in, boolean withGroups)
+      throws CommandException {
     return switch (type) {
       case LIST -> list(in.strings(1));
       case LIST_ZIPLIST -> list(in.ziplist());
@@ -156,8 +160,7 @@ public final class DumpFormat {
       case ZSET -> sorted(binaryScores(in));
       case ZSET_ZIPLIST -> sorted(textScores(in.ziplist()));
       case ZSET_LISTPACK -> sorted(textScores(in.listpack()));
-      case STREAM, STREAM_2, STREAM_3, STREAM_4, STREAM_5 ->
-          StreamDump.read(in, type != STREAM, type >= STREAM_4);
+      case STREAM, STREAM_2, STREAM_3, STREAM_4, STREAM_5 -> StreamDump.read(in, type, withGroups);
       default ->
           throw new CommandException(
               "ERR Bad data format: the store lacks the type "

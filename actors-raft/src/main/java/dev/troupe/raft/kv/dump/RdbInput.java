@@ -2,6 +2,7 @@ package dev.troupe.raft.kv.dump;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Limits;
+import dev.troupe.raft.kv.value.StreamId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -68,6 +69,19 @@ final class RdbInput {
       return Integer.toUnsignedLong(Integer.reverseBytes(in.getInt()));
     }
     return head < LENGTH_14 ? head : ((head - LENGTH_14) << 8) | (in.get() & 0xff);
+  }
+
+  long time() {
+    return in.getLong();
+  }
+
+  /** As two lengths. */
+  StreamId id() throws CommandException {
+    return new StreamId(length(), length());
+  }
+
+  StreamId rawId() {
+    return StreamId.of(Packed.take(in, StreamId.BYTES));
   }
 
   double score() {

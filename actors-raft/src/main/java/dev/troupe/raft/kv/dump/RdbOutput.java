@@ -1,5 +1,6 @@
 package dev.troupe.raft.kv.dump;
 
+import dev.troupe.raft.kv.value.StreamId;
 import java.io.ByteArrayOutputStream;
 
 /** Writes the lengths and strings of RDB. */
@@ -15,6 +16,11 @@ final class RdbOutput extends ByteArrayOutputStream {
       write(RdbInput.LENGTH_64);
       little(Long.reverseBytes(number), Long.BYTES);
     }
+  }
+
+  void id(StreamId id) {
+    length(id.millis());
+    length(id.sequence());
   }
 
   void string(byte[] bytes) {

@@ -19,11 +19,13 @@ final class StreamDump {
   private static final int NODE_ENTRIES = 100;
   private static final long DELETED = 1;
   private static final long SAME_FIELDS = 2;
-  private static final int ID_BYTES = 16;
 
   private StreamDump() {}
 
+  /** Writes the type, too: that of Redis 5 if it holds the whole stream, else that of Redis 7.0. */
   static void write(StreamValue stream, RdbOutput out) {
+    boolean plain = stream.groups().isEmpty() && stream.entriesAdded() == stream.size();
+    out.write(plain ? DumpFormat.STREAM : DumpFormat.STREAM_2);
     out.length((stream.size() + NODE_ENTRIES - 1) / NODE_ENTRIES);
     for (int from = 0; from < stream.size(); from += NODE_ENTRIES) {
       List<Element> entries =
@@ -32,9 +34,13 @@ final class StreamDump {
       out.string(Packed.toListpack(node(entries)));
     }
     out.length(stream.size());
-    out.length(stream.lastId().millis());
-    out.length(stream.lastId().sequence());
-    out.length(0); // consumer groups
+    out.id(stream.lastId());
+    if (!plain) {
+      out.id(stream.firstId());
+      out.id(stream.lastDeleted());
+      out.length(stream.entriesAdded());
+    }
+    GroupDump.write(stream.groups(), out);
   }
 
   /** One shared name, which no entry uses, because Redis expects at least one. */
@@ -57,21 +63,26 @@ final class StreamDump {
   }
 
   /** Redis 7 adds five numbers for consumer groups, and Redis 8.6 its idempotent producers. */
-  static StreamValue read(RdbInput in, boolean ofRedis7, boolean withProducers)
-      throws CommandException {
+  static StreamValue read(RdbInput in, int type, boolean withGroups) throws CommandException {
     List<Element> entries = new ArrayList<>();
     for (long nodes = in.length(); nodes > 0; nodes--) {
       byte[] first = in.string();
-      if (first.length != ID_BYTES) {
+      if (first.length != StreamId.BYTES) {
         throw RdbInput.badFormat();
       }
       readNode(in, StreamId.of(first), in.listpack().iterator(), entries);
     }
     long size = in.length();
-    StreamId last = new StreamId(in.length(), in.length());
-    skip(in, ofRedis7 ? 5 : 0);
-    requireNone(in, "consumer groups");
-    if (withProducers) {
+    StreamId last = in.id();
+    StreamValue stream = StreamValue.EMPTY.extend(entries).withLastId(last);
+    if (withGroups) {
+      stream = type == DumpFormat.STREAM ? stream : withCounters(in, stream);
+      stream = stream.withGroups(GroupDump.read(in, type, stream));
+    } else {
+      skip(in, type == DumpFormat.STREAM ? 0 : 5);
+      requireNone(in, "consumer groups");
+    }
+    if (type >= DumpFormat.STREAM_4) {
       skip(in, 2);
       requireNone(in, "idempotent producers");
       skip(in, 2);
@@ -79,7 +90,17 @@ final class StreamDump {
     if (size != entries.size() || !rise(entries, last)) {
       throw RdbInput.badFormat();
     }
-    return StreamValue.EMPTY.extend(entries).withLastId(last);
+    return stream;
+  }
+
+  private static StreamValue withCounters(RdbInput in, StreamValue stream) throws CommandException {
+    skip(in, 2); // the first id
+    StreamId deleted = in.id();
+    long added = in.length();
+    if (added < stream.size() || deleted.compareTo(stream.lastId()) > 0) {
+      throw RdbInput.badFormat();
+    }
+    return stream.withLastDeleted(deleted).withEntriesAdded(added);
   }
 
   private static void skip(RdbInput in, int numbers) throws CommandException {
@@ -88,7 +109,7 @@ final class StreamDump {
     }
   }
 
-  private static void requireNone(RdbInput in, String what) throws CommandException {
+  static void requireNone(RdbInput in, String what) throws CommandException {
     if (in.length() != 0) {
       throw new CommandException("UNSUPPORTED the stream has " + what + ", which the store lacks");
     }

@@ -19,7 +19,7 @@ public abstract sealed class Aggregate permits ListValue, Members, StreamValue {
 
   public abstract ValueType type();
 
-  /** Adds the elements that follow these in {@link #elements} of a value that is being copied. */
+  /** Adds the elements that follow these in the {@link #parts} of a value that is being copied. */
   public abstract Aggregate extend(List<Element> next);
 
   /** The state beside the elements. */
@@ -41,7 +41,8 @@ public abstract sealed class Aggregate permits ListValue, Members, StreamValue {
       case STREAM ->
           StreamValue.EMPTY
               .withLastId(new StreamId(marks[0], marks[1]))
-              .withLastDeleted(new StreamId(marks[2], marks[3]));
+              .withLastDeleted(new StreamId(marks[2], marks[3]))
+              .withEntriesAdded(marks.length > 4 ? marks[4] : 0);
       case STRING -> throw new IllegalArgumentException("a string has no elements");
     };
   }
@@ -59,8 +60,13 @@ public abstract sealed class Aggregate permits ListValue, Members, StreamValue {
     return tree.view();
   }
 
+  /** All that a copy needs beside the marks: the elements, and then a stream's groups. */
+  public List<Element> parts() {
+    return elements();
+  }
+
   /** Its memory, in bytes; more than its {@link Fragment} takes. */
-  public final long bytes() {
+  public long bytes() {
     return OVERHEAD + elementBytes;
   }
 

@@ -15,7 +15,8 @@ import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * Consecutive elements of a collection, in the form that snapshots, backups and messages have:
+ * Consecutive {@linkplain Aggregate#parts parts} of a collection, in the form that snapshots,
+ * backups and messages have:
  *
  * <pre>
  *   type      1 byte, {@link ValueType}
@@ -26,7 +27,7 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param empty the collection without its elements
  * @param from the index of the first of these elements
- * @param total the size of the whole collection
+ * @param total the number of all its parts
  */
 @InternalApi
 public record Fragment(Aggregate empty, int from, int total, List<Element> elements) {
@@ -34,15 +35,18 @@ public record Fragment(Aggregate empty, int from, int total, List<Element> eleme
   private static final int MOST_BYTES = 256 << 10;
 
   private static final int MOST_ELEMENTS = 8_192;
-  private static final int MOST_MARKS = 4;
+  private static final int MOST_MARKS = 5;
+
+  /** A type code of its own, so that no earlier release takes such records for entries. */
+  private static final int STREAM_WITH_GROUPS = 0x80 | ValueType.STREAM.code();
 
   public static Fragment whole(Aggregate value) {
-    return new Fragment(value.emptied(), 0, value.size(), value.elements());
+    return new Fragment(value.emptied(), 0, value.parts().size(), value.parts());
   }
 
   /** As many elements from an index on as travel well together, and at least one. */
   public static Fragment of(Aggregate value, int from) {
-    List<Element> all = value.elements();
+    List<Element> all = value.parts();
     int to = from;
     for (long bytes = 0; to < all.size() && to - from < MOST_ELEMENTS; to++) {
       Element next = all.get(to);
@@ -70,7 +74,11 @@ public record Fragment(Aggregate empty, int from, int total, List<Element> eleme
 
   public void writeTo(DataOutput out) throws IOException {
     ValueType type = empty.type();
-    out.writeByte(type.code());
+    boolean hasGroups =
+        type == ValueType.STREAM
+            && !elements.isEmpty()
+            && GroupRecord.isOne(elements.get(elements.size() - 1));
+    out.writeByte(hasGroups ? STREAM_WITH_GROUPS : type.code());
     long[] marks = empty.marks();
     out.writeByte(marks.length);
     for (long mark : marks) {
@@ -107,7 +115,8 @@ public record Fragment(Aggregate empty, int from, int total, List<Element> eleme
   }
 
   private static Aggregate readEmpty(DataInputStream in) throws IOException {
-    ValueType type = ValueType.byCode(in.readUnsignedByte());
+    int code = in.readUnsignedByte();
+    ValueType type = code == STREAM_WITH_GROUPS ? ValueType.STREAM : ValueType.byCode(code);
     if (type == null || type == ValueType.STRING) {
       throw new IOException("a collection of a type that this version lacks");
     }

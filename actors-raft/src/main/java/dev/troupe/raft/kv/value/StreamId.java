@@ -6,6 +6,7 @@ import org.apache.pekko.annotation.InternalApi;
 /** The id of a stream's entry. Both numbers are unsigned. */
 @InternalApi
 public record StreamId(long millis, long sequence) implements Comparable<StreamId> {
+  public static final int BYTES = 2 * Long.BYTES;
   public static final StreamId MIN = new StreamId(0, 0);
   public static final StreamId MAX = new StreamId(-1, -1);
 
@@ -16,7 +17,7 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
   }
 
   public byte[] toBytes() {
-    return ByteBuffer.allocate(2 * Long.BYTES).putLong(millis).putLong(sequence).array();
+    return ByteBuffer.allocate(BYTES).putLong(millis).putLong(sequence).array();
   }
 
   /** Wraps around behind {@link #MAX}. */

@@ -146,8 +146,8 @@ final class Waiter {
     for (int i = 0; i < replies.length; i++) {
       long count = command.available(i, replies[i]);
       byte[] key = command.keys().get(i);
-      // As in Redis, another type is an error only at the start.
-      itsTurn |= count < 0 && !probed;
+      // As in Redis, another type is an error only at the start, except to a group.
+      itsTurn |= count < 0 && (!probed || command.group() != null);
       if (count > 0) {
         empty = false;
         itsTurn |= timeIsUp || !command.consumes() || all.isAmongFirst(count, this, key);

@@ -10,73 +10,78 @@ import java.util.Set;
 
 /** The blocked clients of a node, by key and oldest first. */
 final class Waiters {
-  private record Wanted(ValueType type, ByteBuffer key) {}
+  /** The waiters for a key that compete for its elements. Each consumer group has its own. */
+  private record Kind(ValueType type, String group) {
+    static Kind of(Waiter waiter) {
+      return new Kind(waiter.command.type(), waiter.command.group());
+    }
+  }
 
-  private static final List<ValueType> TYPES =
-      List.of(ValueType.LIST, ValueType.ZSET, ValueType.STREAM);
-
-  private final Map<Wanted, Set<Waiter>> queues = new LinkedHashMap<>();
+  private final Map<ByteBuffer, Map<Kind, Set<Waiter>>> queues = new LinkedHashMap<>();
 
   boolean isEmpty() {
     return queues.isEmpty();
   }
 
-  private static Wanted wanted(Waiter waiter, byte[] key) {
-    return new Wanted(waiter.command.type(), ByteBuffer.wrap(key));
+  private Set<Waiter> queue(Waiter waiter, byte[] key) {
+    return queues
+        .getOrDefault(ByteBuffer.wrap(key), Map.of())
+        .getOrDefault(Kind.of(waiter), Set.of());
   }
 
   void add(Waiter waiter) {
-    waiter
-        .command
-        .keys()
-        .forEach(
-            key ->
-                queues
-                    .computeIfAbsent(wanted(waiter, key), any -> new LinkedHashSet<>())
-                    .add(waiter));
+    for (byte[] key : waiter.command.keys()) {
+      queues
+          .computeIfAbsent(ByteBuffer.wrap(key), any -> new LinkedHashMap<>())
+          .computeIfAbsent(Kind.of(waiter), any -> new LinkedHashSet<>())
+          .add(waiter);
+    }
   }
 
   /** The next in each queue takes over, since a list that has more items gives no further hint. */
   void remove(Waiter waiter) {
     for (byte[] key : waiter.command.keys()) {
-      Wanted wanted = wanted(waiter, key);
-      queues.computeIfPresent(
-          wanted, (same, queue) -> queue.remove(waiter) && queue.isEmpty() ? null : queue);
+      queues.computeIfPresent(ByteBuffer.wrap(key), (same, kinds) -> without(waiter, kinds));
       if (waiter.command.consumes()) {
-        wake(wanted);
+        wake(queue(waiter, key));
       }
     }
   }
 
+  /** Null if nobody is left. */
+  private static Map<Kind, Set<Waiter>> without(Waiter waiter, Map<Kind, Set<Waiter>> kinds) {
+    kinds.computeIfPresent(
+        Kind.of(waiter), (same, queue) -> queue.remove(waiter) && queue.isEmpty() ? null : queue);
+    return kinds.isEmpty() ? null : kinds;
+  }
+
   /** True if fewer than so many older waiters want the key. */
   boolean isAmongFirst(long count, Waiter waiter, byte[] key) {
-    return queues.get(wanted(waiter, key)).stream().limit(count).anyMatch(waiter::equals);
+    return queue(waiter, key).stream().limit(count).anyMatch(waiter::equals);
   }
 
   /** Lets the oldest so many look, if they are not doing so. */
   void offer(long count, Waiter finder, byte[] key) {
-    queues.get(wanted(finder, key)).stream()
-        .limit(count)
-        .filter(Waiter::isIdle)
-        .toList()
-        .forEach(Waiter::wake);
-  }
-
-  void wake(byte[] key) {
-    if (!queues.isEmpty()) {
-      TYPES.forEach(type -> wake(new Wanted(type, ByteBuffer.wrap(key))));
-    }
+    queue(finder, key).stream().limit(count).filter(Waiter::isIdle).toList().forEach(Waiter::wake);
   }
 
   void wakeAll() {
     List.copyOf(queues.keySet()).forEach(this::wake);
   }
 
-  /** Every reader of a stream gets an entry; of the others the oldest finds out for all. */
-  private void wake(Wanted wanted) {
-    queues.getOrDefault(wanted, Set.of()).stream()
-        .limit(wanted.type() == ValueType.STREAM ? Long.MAX_VALUE : 1)
-        .toList()
-        .forEach(Waiter::wake);
+  void wake(byte[] key) {
+    if (!queues.isEmpty()) {
+      wake(ByteBuffer.wrap(key));
+    }
+  }
+
+  private void wake(ByteBuffer key) {
+    List.copyOf(queues.getOrDefault(key, Map.of()).values()).forEach(Waiters::wake);
+  }
+
+  /** Every plain reader of a stream gets an entry; of the others the oldest finds out for all. */
+  private static void wake(Set<Waiter> queue) {
+    boolean compete = !queue.isEmpty() && queue.iterator().next().command.consumes();
+    queue.stream().limit(compete ? 1 : Long.MAX_VALUE).toList().forEach(Waiter::wake);
   }
 }

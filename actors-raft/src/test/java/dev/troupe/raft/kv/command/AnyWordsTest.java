@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvFootprint;
 import dev.troupe.raft.kv.ReplyWalk;
+import dev.troupe.raft.kv.value.ConsumerGroups;
 import dev.troupe.raft.kv.value.Element;
+import dev.troupe.raft.kv.value.GroupRecord.Consumer;
+import dev.troupe.raft.kv.value.GroupRecord.Group;
+import dev.troupe.raft.kv.value.GroupRecord.Pending;
 import dev.troupe.raft.kv.value.HashValue;
 import dev.troupe.raft.kv.value.ListValue;
 import dev.troupe.raft.kv.value.SetValue;
@@ -57,6 +61,21 @@ class AnyWordsTest {
                   + "18446744073709551615-18446744073709551615 ")
               .split(" ", -1));
 
+  /** Commands whose syntax chance would hardly meet. Their words are cut off and replaced. */
+  private static final Map<String, String> SAMPLES =
+      Map.of(
+          "xgroup",
+              "create stream 2 $ mkstream entriesread 1;setid stream 1 0;destroy stream 1;createconsumer stream 1 1;delconsumer stream 1 2;help",
+          "xinfo", "stream stream full count 1;groups stream;consumers stream 1;help",
+          "xreadgroup",
+              "group 1 2 streams stream 0;noack block 1 count 1 group 1 1 streams stream stream > >",
+          "xpending", "stream 1 idle 1 - + 1 2;stream 1 0 2 1",
+          "xclaim", "stream 1 1 0 1-1 2 idle 1 time 1 retrycount 1 lastid 1 force justid",
+          "xautoclaim", "stream 1 1 0 0 count 1 justid",
+          "bitcount", "string 0 -1 bit",
+          "bitpos", "string 0 0 -1 bit",
+          "bitop", "and other string none;not other string");
+
   /** Remembers which keys a command has used. */
   private static final class Keys implements Keyspace {
     final Map<String, Object> values = new HashMap<>();
@@ -78,7 +97,13 @@ class AnyWordsTest {
           StreamValue.EMPTY
               .extend(
                   List.of(StreamValue.entry(new StreamId(1, 1), List.of(bytes("f"), bytes("v")))))
-              .withLastId(new StreamId(1, 1)));
+              .withLastId(new StreamId(1, 1))
+              .withGroups(
+                  ConsumerGroups.NONE
+                      .with(new Group("1", StreamId.MIN, 0))
+                      .with(new Consumer("1", "2", 0, 0))
+                      .with(new Pending("1", new StreamId(1, 1), "2", 0, 1))
+                      .with(new Pending("1", new StreamId(2, 0), "2", 0, 1))));
       values.put("string", bytes("text"));
     }
 
@@ -127,7 +152,8 @@ class AnyWordsTest {
     Keys filled = new Keys();
     int answered = 0;
     for (int i = 0; i < 1_500 || (answered == 0 && i < 100_000); i++) {
-      List<String> words = words(command, random);
+      List<String> words =
+          SAMPLES.containsKey(name) ? nearSample(command, random) : words(command, random);
       Invocation invocation =
           new Invocation(
               command,
@@ -171,6 +197,18 @@ class AnyWordsTest {
     } catch (CommandException refused) {
       return false;
     }
+  }
+
+  private static List<String> nearSample(Command command, Random random) {
+    String[] samples = SAMPLES.get(command.name()).split(";", -1);
+    List<String> words = new ArrayList<>(List.of(command.name()));
+    for (String word : samples[random.nextInt(samples.length)].split(" ", -1)) {
+      List<String> others = List.of(KEYS, NUMBERS, OTHERS).get(random.nextInt(3));
+      words.add(random.nextInt(5) > 0 ? word : others.get(random.nextInt(others.size())));
+    }
+    return random.nextBoolean()
+        ? words
+        : words.subList(0, random.nextInt(-command.arity(), words.size() + 1));
   }
 
   /**

@@ -28,7 +28,8 @@ class CollectionDumpTest {
         "SET b a=140d0d0000000200816202816102ff0e00ffc3354f452101bb",
         "HASH f 1 e v=10121200000004008166020101816502817602ff0e00d7a3a60a15ff8966",
         "ZSET -inf b 1.5 a=1118180000000400816202842d696e660581610283312e3504ff0e0010d8641d28fa53f0",
-        "STREAM 1-1 f v 3-0 g u 3-0 MAXDELETEDID 0-0=1b0110000000000000000100000000000000013939000000160002010101010181660200010201000100018176020401030100010101817702040100010201dfff0201018167028175020601ff020300010101020300406440640000000e00221a352ac1c663e3");
+        "STREAM 1-1 f v 3-0 g u 3-0 MAXDELETEDID 1-2 ENTRIESADDED 3=1b0110000000000000000100000000000000013939000000160002010101010181660200010201000100018176020401030100010101817702040100010201dfff0201018167028175020601ff020300010101020300406440640000000e00221a352ac1c663e3",
+        "STREAM 1-1 f v  g 0 MKSTREAM 1-1 MAXDELETEDID 0-0 ENTRIESADDED 1  g 1-1 ENTRIESREAD 1 g c SEEN 1798992288007 1798992288007 g c 1-1 1798992288007 1 1-1 MAXDELETEDID 0-0 ENTRIESADDED 1=1b0110000000000000000100000000000000011d1d0000000a0001010001010181660200010201000100018176020401ff0101010101000001010167010101010000000000000001000000000000000107d94bdca20100000101016307d94bdca201000007d94bdca2010000010000000000000001000000000000000100406440640000000e0070845bbe5773c613");
   }
 
   private static byte[] dump(String sample) {
@@ -45,10 +46,10 @@ class CollectionDumpTest {
   @ParameterizedTest
   @MethodSource("dumps")
   void readsRedisAndItself(String sample) throws CommandException {
-    Aggregate value = DumpFormat.readCollection(dump(sample), LIMIT, LIMIT);
+    Aggregate value = DumpFormat.readCollection(dump(sample), LIMIT, LIMIT, true);
     assertThat(sample).startsWith(shown(value));
     assertThat(sample)
-        .startsWith(shown(DumpFormat.readCollection(DumpFormat.write(value), LIMIT, LIMIT)));
+        .startsWith(shown(DumpFormat.readCollection(DumpFormat.write(value), LIMIT, LIMIT, true)));
   }
 
   /** A script can restore, so an unchecked exception would stop every member. */
@@ -58,7 +59,8 @@ class CollectionDumpTest {
     Random random = new Random(sample.length());
     List<byte[]> sound =
         List.of(
-            dump(sample), DumpFormat.write(DumpFormat.readCollection(dump(sample), LIMIT, LIMIT)));
+            dump(sample),
+            DumpFormat.write(DumpFormat.readCollection(dump(sample), LIMIT, LIMIT, true)));
     int refused = 0;
     for (int i = 0; i < 4_000; i++) {
       byte[] dump = sound.get(i % 2).clone();
@@ -69,7 +71,7 @@ class CollectionDumpTest {
           .order(ByteOrder.LITTLE_ENDIAN)
           .putLong(dump.length - Long.BYTES, DumpFormat.crc(dump));
       try {
-        Aggregate value = DumpFormat.readCollection(dump, LIMIT, LIMIT);
+        Aggregate value = DumpFormat.readCollection(dump, LIMIT, LIMIT, true);
         assertThat(shown(Fragment.fromBytes(Fragment.whole(value).toBytes()).orElseThrow().value()))
             .isEqualTo(shown(value));
       } catch (CommandException e) {
