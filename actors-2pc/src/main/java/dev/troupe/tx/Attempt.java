@@ -69,20 +69,13 @@ final class Attempt implements Transaction {
   private long bytes;
   private boolean closed;
   private boolean committing;
-  private volatile boolean cancelled;
-  private volatile boolean bodyHasEnded;
+  private boolean cancelled;
 
   /** The first of an entity. It holds even if the body catches it, or does not wait for it. */
   private TxException refusal;
 
   Attempt(SiteCalls calls, TxId id, long deadline, Executor later) {
-    this.stages =
-        new BodyStages(
-            task -> {
-              if (!cancelled) {
-                later.execute(task);
-              }
-            });
+    this.stages = new BodyStages(later);
     this.calls = calls;
     this.id = id;
     this.deadline = deadline;
@@ -99,11 +92,22 @@ final class Attempt implements Transaction {
   }
 
   @Override
-  public synchronized CompletionStage<Optional<byte[]>> getForUpdate(Site participant, String key) {
-    part(participant).locked.add(key);
-    return stages.of(
-        read(participant, KeyRange.of(key), true)
-            .thenApply(rows -> Optional.ofNullable(rows.get(key))));
+  public CompletionStage<Optional<byte[]>> get(Site participant, String key) {
+    return stages.of(readKey(participant, key, false));
+  }
+
+  @Override
+  public CompletionStage<Optional<byte[]>> getForUpdate(Site participant, String key) {
+    return stages.of(readKey(participant, key, true));
+  }
+
+  private synchronized CompletionStage<Optional<byte[]>> readKey(
+      Site site, String key, boolean forUpdate) {
+    if (forUpdate) {
+      part(site).locked.add(key);
+    }
+    return read(site, KeyRange.of(key), forUpdate)
+        .thenApply(rows -> Optional.ofNullable(rows.get(key)));
   }
 
   private synchronized CompletionStage<SortedMap<String, byte[]>> read(
@@ -160,19 +164,11 @@ final class Attempt implements Transaction {
 
   /** Runs the body, and waits for the stages that it has left behind, unless a call fails first. */
   <T> CompletionStage<T> play(Function<Transaction, CompletionStage<T>> body) {
-    // Derived from the body's own stage, the wait would wait for itself.
-    return CompletableFuture.<Transaction>completedFuture(this)
-        .thenCompose(body)
-        .thenCompose(this::afterBody);
-  }
-
-  private <T> CompletionStage<T> afterBody(T result) {
-    bodyHasEnded = true;
-    return stages.ended().applyToEither(answered, none -> result);
+    return stages.play(() -> body.apply(this), answered);
   }
 
   boolean hasBodyEnded() {
-    return bodyHasEnded;
+    return stages.hasEnded();
   }
 
   synchronized CompletionStage<Void> join(Site resource) {
@@ -361,6 +357,7 @@ final class Attempt implements Transaction {
 
   synchronized void cancel() {
     cancelled = true;
+    stages.abandon();
     parts.keySet().forEach(this::cancelAt);
   }
 

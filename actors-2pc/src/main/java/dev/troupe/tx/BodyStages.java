@@ -11,110 +11,124 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * The stages of one attempt's calls, and all that its body derives from them. They belong to the
  * transaction even if the body does not return them, as with {@code thenAccept} in the place of
- * {@code thenCompose}.
+ * {@code thenCompose}. So each stage that is open at the body's end is waited for. If it has a
+ * {@linkplain BodyStage foreign dependent}, no wait is long enough, and the attempt aborts.
  */
 final class BodyStages {
-
-  private final class Stage<T> extends CompletableFuture<T> {
-    /** What it was derived from. After its end, only if it has failed with that one's failure. */
-    private volatile Stage<?> source;
-
-    /** Another stage gets its failure. */
-    private volatile boolean followed;
-
-    /** A future that is not seen here may get its failure, and handle it. */
-    private volatile boolean handedOut;
-
-    /** It was open at the body's end, so the body's result has not depended on it. */
-    private boolean leftBehind;
-
-    @Override
-    public <U> CompletableFuture<U> newIncompleteFuture() {
-      followed = true;
-      Stage<U> next = new Stage<>();
-      next.source = this;
-      add(next);
-      return next;
-    }
-
-    /** The JDK calls this on a stage that is composed or combined with another. */
-    @Override
-    public CompletableFuture<T> toCompletableFuture() {
-      handedOut = true;
-      return this;
-    }
-
-    /** Whether the body may have handled its failure, or the same of its source, out of sight. */
-    boolean mayBeHandled() {
-      Stage<?> stage = this;
-      while (stage != null && (!stage.handedOut || stage.leftBehind)) {
-        stage = stage.source;
-      }
-      return stage != null;
-    }
-  }
 
   /** In the order of their making, so a stage comes after the one whose function has made it. */
   private final Queue<CompletableFuture<?>> open = new ArrayDeque<>();
 
-  private final List<Stage<?>> failed = new ArrayList<>();
+  private final List<BodyStage<?>> failed = new ArrayList<>();
   private final Set<Throwable> caught = Collections.newSetFromMap(new IdentityHashMap<>());
-
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
   private final Executor later;
-  private boolean bodyHasEnded;
+  private final Deliveries deliveries;
+  private volatile CompletionStage<?> result;
+  private volatile boolean bodyHasEnded;
+  private volatile boolean abandoned;
   private boolean cancelled;
 
-  /** {@code later} runs a task after a moment, unless the attempt has ended. */
+  /** {@code later} runs a task after a moment. */
   BodyStages(Executor later) {
     this.later = later;
+    this.deliveries =
+        new Deliveries(
+            later, () -> result instanceof BodyStage<?> own ? own.awaitedCall() : Optional.empty());
   }
 
-  /** The stage that the body gets for a call. */
-  <T> CompletionStage<T> of(CompletionStage<T> call) {
-    Stage<T> stage = new Stage<>();
-    // It outlasts the functions behind an allOf, whose stages are not seen here.
-    CompletableFuture<Void> delivered = new CompletableFuture<>();
-    add(delivered);
-    add(stage);
-    call.whenComplete(
-        (value, failure) -> {
-          if (failure == null) {
-            stage.complete(value);
-          } else {
-            stage.completeExceptionally(failure);
-          }
-          delivered.complete(null);
-        });
+  /**
+   * Gives the body's result once no stage is left, or the first failure that nobody has handled.
+   *
+   * @param calls fails as soon as any call does, which ends the wait
+   */
+  <T> CompletionStage<T> play(Supplier<CompletionStage<T>> body, CompletionStage<Void> calls) {
+    // Derived from the body's own stage, the wait would wait for itself.
+    return deliveries.start(
+        () ->
+            CompletableFuture.completedFuture(body)
+                .thenCompose(this::resultOf)
+                .thenCompose(value -> afterBody().applyToEither(calls, none -> value)));
+  }
+
+  private <T> CompletionStage<T> resultOf(Supplier<CompletionStage<T>> body) {
+    CompletionStage<T> stage = BodyStage.joinedTo(this, body.get());
+    result = stage;
     return stage;
   }
 
-  /** Completes once no stage is left; fails with the first failure that nobody has looked at. */
-  CompletableFuture<Void> ended() {
-    CompletableFuture<Void> end = new CompletableFuture<>();
-    noteEndOfBody();
-    await(end);
+  Deliveries deliveries() {
+    return deliveries;
+  }
+
+  boolean hasEnded() {
+    return bodyHasEnded;
+  }
+
+  void abandon() {
+    abandoned = true;
+  }
+
+  /** The stage that the body gets for a call. */
+  <T> CompletionStage<T> of(CompletionStage<T> answer) {
+    Deliveries.Call call = new Deliveries.Call();
+    BodyStage<T> stage = new BodyStage<>(this, call);
+    // It outlasts all functions that the answer sets off.
+    CompletableFuture<Void> delivered = new CompletableFuture<>();
+    call.add(stage);
+    add(delivered);
+    add(stage);
+    answer.whenComplete(
+        (value, failure) ->
+            deliveries.onAnswer(
+                call,
+                () -> {
+                  if (call.markDelivered() && bodyHasEnded) {
+                    abortForForeignDependent();
+                  }
+                  if (failure == null) {
+                    stage.complete(value);
+                  } else {
+                    stage.completeExceptionally(failure);
+                  }
+                  delivered.complete(null);
+                }));
+    return stage;
+  }
+
+  private CompletableFuture<Void> afterBody() {
+    bodyHasEnded = true;
+    if (hasForeignDependent()) {
+      abortForForeignDependent();
+    } else {
+      await();
+    }
     return end;
   }
 
-  private synchronized void noteEndOfBody() {
-    bodyHasEnded = true;
-    for (CompletableFuture<?> next : open) {
-      if (next instanceof Stage<?> stage) {
-        stage.leftBehind = !stage.isDone();
-      }
-    }
+  private synchronized boolean hasForeignDependent() {
+    return open.stream()
+        .anyMatch(it -> it instanceof BodyStage<?> own && own.noteForeignDependent());
   }
 
-  private void await(CompletableFuture<Void> end) {
+  private void abortForForeignDependent() {
+    end.completeExceptionally(
+        new IllegalStateException(
+            "the body has ended while one of its calls was under way, and another future, such as"
+                + " an allOf or a subscriber, follows that call: return a stage that waits for it"));
+  }
+
+  private void await() {
     for (var next = firstOpen(); next.isPresent(); next = firstOpen()) {
-      CompletableFuture<Void> done = watched(next.get());
+      CompletableFuture<?> done = next.get() instanceof BodyStage<?> own ? own.watch() : next.get();
       if (!done.isDone()) {
-        var unused = done.whenComplete((none, failure) -> await(end));
-        if (next.get() instanceof Stage<?> stage) {
+        var unused = done.whenComplete((none, failure) -> await());
+        if (next.get() instanceof BodyStage<?> stage) {
           poll(stage, done);
         }
         return;
@@ -124,46 +138,41 @@ final class BodyStages {
   }
 
   /** The JDK tells no dependent when it completes a new stage whose source was complete. */
-  private void poll(Stage<?> stage, CompletableFuture<Void> done) {
+  private void poll(BodyStage<?> stage, CompletableFuture<?> done) {
     later.execute(
         () -> {
           if (stage.isDone()) {
             done.complete(null);
-          } else {
+          } else if (!abandoned) {
             poll(stage, done);
           }
         });
   }
 
-  private synchronized void add(CompletableFuture<?> stage) {
-    if (stage instanceof Stage<?> own) {
-      own.leftBehind = bodyHasEnded;
-    }
+  synchronized void add(CompletableFuture<?> stage) {
     var unused = firstOpen(); // so that a long body keeps no old results
     open.add(stage);
   }
 
   private synchronized Optional<CompletableFuture<?>> firstOpen() {
     while (!open.isEmpty() && open.peek().isDone()) {
-      if (open.remove() instanceof Stage<?> stage) {
+      if (open.remove() instanceof BodyStage<?> stage) {
         noteEnd(stage);
       }
     }
     return Optional.ofNullable(open.peek());
   }
 
-  private void noteEnd(Stage<?> stage) {
-    Optional<Throwable> own = failureOf(stage);
+  private void noteEnd(BodyStage<?> stage) {
+    Optional<Throwable> own = stage.failure();
     if (own.isPresent()) {
       failed.add(stage);
     }
-    if (stage.source != null) {
-      cancelled |= stage.isCancelled();
-      Optional<Throwable> ofSource = failureOf(stage.source);
-      if (ofSource.isEmpty() || !ofSource.equals(own)) {
-        ofSource.ifPresent(caught::add);
-        stage.source = null;
-      }
+    Optional<BodyStage<?>> source = stage.detach();
+    cancelled |= stage.isCancelled();
+    Optional<Throwable> ofSource = source.flatMap(BodyStage::failure);
+    if (!ofSource.equals(own)) {
+      ofSource.ifPresent(caught::add);
     }
   }
 
@@ -172,21 +181,13 @@ final class BodyStages {
       return Optional.of(
           new IllegalStateException("a stage of the transaction was cancelled before its end"));
     }
+    failed.stream()
+        .filter(BodyStage::wasHandedOut)
+        .forEach(stage -> stage.failure().ifPresent(caught::add));
     return failed.stream()
-        .filter(stage -> !stage.followed && !stage.mayBeHandled())
-        .flatMap(stage -> failureOf(stage).stream())
+        .filter(stage -> !stage.isFollowed())
+        .flatMap(stage -> stage.failure().stream())
         .filter(failure -> !caught.contains(failure))
         .findFirst();
-  }
-
-  private static Optional<Throwable> failureOf(CompletableFuture<?> stage) {
-    return stage.isCompletedExceptionally()
-        ? Optional.of(watched(stage).handle((none, failure) -> TxException.unwrap(failure)).join())
-        : Optional.empty();
-  }
-
-  /** Follows a stage without counting as one that was derived from it. */
-  private static CompletableFuture<Void> watched(CompletableFuture<?> stage) {
-    return CompletableFuture.allOf(stage);
   }
 }

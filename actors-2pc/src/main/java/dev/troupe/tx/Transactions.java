@@ -74,7 +74,8 @@ public final class Transactions {
 
   /**
    * Runs the body once for each attempt, and commits when its stage, its calls and all stages
-   * derived from those have completed. A failure among them that nobody handles aborts it. After a
+   * derived from those have completed. A failure among them that nobody handles aborts it, and so
+   * does an {@code allOf} or a subscriber that still waits for a call when the body ends. After a
    * conflict it backs off and tries again, within {@code troupe.tx.time-limit}. The body must not
    * block.
    *

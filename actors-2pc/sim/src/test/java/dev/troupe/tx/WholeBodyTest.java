@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import scala.jdk.javaapi.FutureConverters;
 
 /** Bodies that mark x, and leave y to a stage that they do not return. */
 @SuppressWarnings("FutureReturnValueIgnored") // the slip under test
@@ -37,12 +38,68 @@ class WholeBodyTest extends TxScene {
   }
 
   @Test
-  void itWaitsForWhatFollowsAnAllOf() {
+  void aCallThatIsLeftToAnotherFutureAbortsItWheneverItsAnswerComes() {
+    List<Consumer<CompletionStage<?>>> slips =
+        List.of(
+            y -> CompletableFuture.allOf(y.toCompletableFuture()).thenRun(() -> {}),
+            y -> CompletableFuture.completedFuture(0).thenCompose(none -> y),
+            y -> FutureConverters.asScala(y.thenRun(() -> {})));
+    for (var slip : slips) {
+      assertAlwaysAborts(tx -> slip.accept(readY(tx)), "another future");
+      assertAborts(
+          markXAnd(tx -> readY(tx).thenRun(() -> slip.accept(readY(tx)))), "another future");
+    }
+  }
+
+  /** Makes the slip at the body's end, and three calls before it. */
+  private void assertAlwaysAborts(Consumer<Transaction> slip, String why) {
+    assertAborts(markXAnd(slip), why);
+    assertAborts(
+        run(
+            tx -> {
+              slip.accept(tx);
+              return tx.get(world.a, "u")
+                  .runAfterBoth(
+                      mark(tx, world.a, "x").thenCompose(done -> tx.get(world.a, "v")), () -> {})
+                  .thenCompose(done -> tx.get(world.a, "w"));
+            }),
+        why);
+  }
+
+  private void assertAborts(CompletableFuture<?> result, String why) {
+    assertThatThrownBy(() -> world.await(result)).cause().hasMessageContaining(why);
+    assertBoth("");
+  }
+
+  @Test
+  void aBodyMayReadAheadAndNotNeedTheAnswers() {
     world.await(
         markXAnd(
-            tx ->
-                CompletableFuture.allOf(readY(tx).toCompletableFuture())
-                    .thenRun(() -> mark(tx, world.b, "y"))));
+            tx -> {
+              tx.put(world.b, "y", MARK);
+              readY(tx).toCompletableFuture().whenComplete((y, failure) -> {});
+              readY(tx).thenCombine(readY(tx), List::of).thenCompose(both -> readY(tx));
+              readY(tx)
+                  .thenAcceptBoth(readY(tx), (y, same) -> {})
+                  .runAfterBoth(readY(tx), () -> {});
+            }));
+    assertBoth("+");
+  }
+
+  @Test
+  void aBodyMayWaitForAnAllOfLateOrForTheFirstOfTwo() {
+    world.await(
+        run(
+            tx -> {
+              var x = mark(tx, world.a, "x").toCompletableFuture();
+              var both = CompletableFuture.allOf(x, mark(tx, world.b, "y").toCompletableFuture());
+              return x.thenCompose(done -> readY(tx))
+                  .thenCompose(y -> both)
+                  .thenCompose(
+                      done ->
+                          CompletableFuture.anyOf(
+                              readY(tx).toCompletableFuture(), readY(tx).toCompletableFuture()));
+            }));
     assertBoth("+");
   }
 
@@ -86,17 +143,8 @@ class WholeBodyTest extends TxScene {
   }
 
   @Test
-  void aFailureThatIsLeftToAnotherFutureAbortsIt() {
-    List<Consumer<CompletionStage<Void>>> slips =
-        List.of(
-            CompletionStage::toCompletableFuture,
-            credit -> CompletableFuture.allOf(credit.toCompletableFuture()),
-            credit -> CompletableFuture.completedFuture(0).thenCompose(none -> credit));
-    for (var slip : slips) {
-      var result = markXAnd(tx -> slip.accept(failing(tx)));
-      assertThatThrownBy(() -> world.await(result)).cause().hasMessage("no credit");
-      assertBoth("");
-    }
+  void aFailureOfADroppedFutureAbortsIt() {
+    assertAlwaysAborts(tx -> failing(tx).toCompletableFuture(), "no credit");
   }
 
   @Test
