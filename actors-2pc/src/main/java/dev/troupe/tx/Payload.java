@@ -6,6 +6,7 @@ import dev.troupe.raft.typed.FieldSums;
 import dev.troupe.raft.typed.RoundTrip;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
@@ -18,6 +19,7 @@ import org.apache.pekko.serialization.Serializers;
 @Growing
 record Payload(int serializer, String manifest, byte[] bytes, Map<String, Long> sums)
     implements KryoMessage {
+  private static final String DROPPED_FIELDS = "troupe.tx.dropped-fields";
 
   /** Throws an {@link IllegalArgumentException} unless a serializer gives it back unaltered. */
   static Payload of(Serialization serialization, Object value) {
@@ -34,7 +36,7 @@ record Payload(int serializer, String manifest, byte[] bytes, Map<String, Long> 
             serializer.identifier(),
             Serializers.manifestFor(serializer, value),
             bytes.get().clone(),
-            FieldSums.of(value));
+            FieldSums.withEmptyFields(value));
     try {
       RoundTrip.requireUsable(value, written.read(serialization));
     } catch (IllegalArgumentException | IllegalStateException e) {
@@ -47,7 +49,8 @@ record Payload(int serializer, String manifest, byte[] bytes, Map<String, Long> 
   /**
    * A new object at each call, so that nobody changes what an entity keeps.
    *
-   * @throws IllegalStateException if this version loses a field of it, and declares no migration
+   * @throws IllegalStateException if this version loses a field of it that no migration takes care
+   *     of
    */
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
   <T> T open(Serialization serialization) {
@@ -59,7 +62,23 @@ record Payload(int serializer, String manifest, byte[] bytes, Map<String, Long> 
                   + " its serializer a migration)")
               .formatted(String.join(", ", lost), manifest));
     }
+    requireWholeMigration(serialization, value, lost);
     return (T) value;
+  }
+
+  private void requireWholeMigration(Serialization serialization, Object value, List<String> lost) {
+    if (lost.isEmpty()) {
+      return;
+    }
+    List<String> dropped = serialization.system().settings().config().getStringList(DROPPED_FIELDS);
+    Optional<String> gap =
+        FieldSums.gapInMigration(
+            value, sums, lost.stream().filter(it -> !dropped.contains(it)).toList());
+    if (gap.isPresent()) {
+      throw new IllegalStateException(
+          "the migration of '%s' %s (if that is meant, add the old field to %s)"
+              .formatted(manifest, gap.get(), DROPPED_FIELDS));
+    }
   }
 
   private boolean isMigrated(Serialization serialization, Object value) {

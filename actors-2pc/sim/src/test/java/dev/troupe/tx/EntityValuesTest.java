@@ -10,6 +10,7 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -26,7 +27,8 @@ class EntityValuesTest {
           Behaviors.empty(),
           "entities",
           ConfigFactory.parseString(
-                  "pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }")
+                  "pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }"
+                      + ", troupe.tx.dropped-fields = [Account.note]")
               .withFallback(ConfigFactory.defaultReference()));
 
   record Account(long cents) implements Serializable {}
@@ -55,8 +57,6 @@ class EntityValuesTest {
       assertThatThrownBy(() -> accounts.after("a", old, change))
           .hasMessageContainingAll("loses or alters Account.coins", "migration");
     }
-    Payload migrated = new Payload(now.serializer(), Bids.class.getName(), bytes, sums);
-    assertThat(accounts.after("a", migrated, null)).isSameAs(migrated);
     Payload ofFormat5 = new Payload(now.serializer(), now.manifest(), now.bytes(), Map.of());
     assertThat(ofFormat5.<Account>open(serialization)).isEqualTo(new Account(105));
   }
@@ -69,5 +69,27 @@ class EntityValuesTest {
     Payload change = Payload.of(SerializationExtension.get(system), 99);
     assertThatThrownBy(() -> bids.after("a", null, change))
         .hasMessageContaining("Bids.prices loses its comparator");
+  }
+
+  /** Reads a state that had these sums under another manifest, as after a migration. */
+  private Account migrated(Map<String, Long> sums, Account now) {
+    Serialization serialization = SerializationExtension.get(system);
+    Payload written = Payload.of(serialization, now);
+    return new Payload(written.serializer(), Bids.class.getName(), written.bytes(), sums)
+        .open(serialization);
+  }
+
+  @Test
+  void aMigrationMayConvertAndDropButNotForgetARename() {
+    Account empty = new Account(0);
+    assertThatThrownBy(() -> migrated(Map.of("Account.euros", 7L), empty))
+        .hasMessageContainingAll(
+            "loses Account.euros", "new Account.cents empty", "dropped-fields");
+    assertThat(migrated(Map.of("Account.euros", 7L), new Account(700)).cents()).isEqualTo(700);
+    assertThat(migrated(Map.of("Account.note", 7L), empty)).isEqualTo(empty);
+    assertThat(migrated(Map.of("Purse.owner", 7L, "Purse.cents", 0L), empty)).isEqualTo(empty);
+    var withOwner = new TreeMap<>(Payload.of(SerializationExtension.get(system), empty).sums());
+    withOwner.put("Account.owner", 7L);
+    assertThat(migrated(withOwner, empty)).isEqualTo(empty);
   }
 }

@@ -22,7 +22,7 @@ final class WatchedSpeculation implements SpeculativeMachine {
   record Run(int version, Object after, byte[] reply) {}
 
   /**
-   * What all members of a simulation share.
+   * The record that all members of a simulation share.
    *
    * @param times the log time of each applied command, by its number
    */

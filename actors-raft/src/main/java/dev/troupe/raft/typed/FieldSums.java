@@ -1,9 +1,12 @@
 package dev.troupe.raft.typed;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -13,36 +16,108 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public final class FieldSums {
-  /** Of one field, among which all choices are tried. */
-  private static final int MOST_PATHS = 16;
+  /** Paths or aliases of one field, among which all choices are tried. */
+  private static final int MOST_PARTS = 16;
 
   private FieldSums() {}
 
   /** Leaves out the fields that are null, zero or empty. */
-  public static SortedMap<String, Long> of(Object value) {
+  static SortedMap<String, Long> of(Object value) {
     return Fingerprint.byField(value);
+  }
+
+  /** Gives those fields the sum 0, so that a later version can tell them from its new ones. */
+  public static SortedMap<String, Long> withEmptyFields(Object value) {
+    SortedMap<String, Long> sums = of(value);
+    fieldsOf(value)
+        .forEach(
+            (field, filled) -> {
+              if (!filled) {
+                sums.putIfAbsent(field, 0L);
+              }
+            });
+    return sums;
+  }
+
+  /** Tells for each field whether it has a value anywhere. */
+  private static Map<String, Boolean> fieldsOf(Object value) {
+    Map<String, Boolean> filled = new TreeMap<>();
+    Fingerprint.visit(
+        value, (field, part, hash) -> filled.merge(field, hash != 0, Boolean::logicalOr));
+    return filled;
   }
 
   /**
    * The fields whose earlier values a later version has lost in its reading. A new field may hold a
-   * default of a class that occurs elsewhere, and so add to the sums of that class.
+   * default of a class that occurs elsewhere, and so add to the sums of that class. An enum's
+   * constant may have been stored under a name that is now its alias.
    */
   public static List<String> lostIn(Object value, Map<String, Long> before) {
-    List<String> lost = before.isEmpty() ? List.of() : lost(before, of(value));
+    Map<String, Long> after = before.isEmpty() ? before : of(value);
+    List<String> lost = lost(before, after);
     if (lost.isEmpty()) {
       return lost;
     }
     Map<String, Long> byPath = Fingerprint.byPath(value);
-    return lost.stream().filter(it -> !isSumOfSomePaths(it, before.get(it), byPath)).toList();
+    return lost.stream()
+        .filter(it -> !isSumOfSome(before.get(it), pathsTo(it, byPath)))
+        .filter(
+            it -> !isSumOfSome(before.get(it) - after.getOrDefault(it, 0L), aliasesIn(it, value)))
+        .toList();
   }
 
-  private static boolean isSumOfSomePaths(String field, long sum, Map<String, Long> byPath) {
-    long[] parts =
-        byPath.entrySet().stream()
-            .filter(path -> path.getKey().endsWith(Fingerprint.STEP + field))
-            .mapToLong(Map.Entry::getValue)
-            .toArray();
-    if (parts.length > MOST_PATHS) {
+  /**
+   * Finds a rename that a migration has left out. It may convert or drop any field, so only a lost
+   * field that is gone, beside a new one that stays empty, gives that away.
+   *
+   * @param before from {@link #withEmptyFields}
+   */
+  public static Optional<String> gapInMigration(
+      Object value, Map<String, Long> before, List<String> lost) {
+    Map<String, Boolean> now = fieldsOf(value);
+    List<String> gone = lost.stream().filter(it -> !occursIn(now, it, before)).toList();
+    List<String> empty =
+        now.keySet().stream().filter(it -> !now.get(it) && !occursIn(before, it, now)).toList();
+    return gone.isEmpty() || empty.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "loses %s, and leaves the new %s empty"
+                .formatted(String.join(", ", gone), String.join(", ", empty)));
+  }
+
+  /** A migration may rename the field's class too. */
+  private static boolean occursIn(Map<String, ?> version, String field, Map<String, ?> ownVersion) {
+    String name = field.substring(Math.max(0, field.indexOf('.')));
+    return version.containsKey(field)
+        || version.keySet().stream()
+            .anyMatch(it -> it.endsWith(name) && !ownVersion.containsKey(it));
+  }
+
+  private static List<Long> pathsTo(String field, Map<String, Long> byPath) {
+    return byPath.entrySet().stream()
+        .filter(path -> path.getKey().endsWith(Fingerprint.STEP + field))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /** For each alias of a constant in the field, by how much that name would change the sum. */
+  private static Collection<Long> aliasesIn(String field, Object value) {
+    Map<String, Long> changes = new TreeMap<>();
+    Fingerprint.visit(
+        value,
+        (place, part, hash) -> {
+          if (part instanceof Enum<?> constant && place.equals(field)) {
+            for (String alias : Fields.aliasesOf(constant)) {
+              changes.merge(
+                  alias, Fingerprint.mix(Shape.of(String.class).plain(alias)) - hash, Long::sum);
+            }
+          }
+        });
+    return changes.values();
+  }
+
+  private static boolean isSumOfSome(long sum, Collection<Long> parts) {
+    if (parts.size() > MOST_PARTS) {
       return false;
     }
     LongStream sums = LongStream.of(0);
@@ -53,18 +128,18 @@ public final class FieldSums {
   }
 
   /** A field may have another name by now, so a new field with its sum will do, for one. */
-  public static List<String> lost(Map<String, Long> before, Map<String, Long> after) {
+  static List<String> lost(Map<String, Long> before, Map<String, Long> after) {
     List<Long> ofNewFields = new ArrayList<>();
     after.forEach(
         (field, sum) -> {
-          if (!before.containsKey(field)) {
+          if (before.getOrDefault(field, 0L) == 0) {
             ofNewFields.add(sum);
           }
         });
     List<String> lost = new ArrayList<>();
     before.forEach(
         (field, sum) -> {
-          if (!sum.equals(after.get(field)) && !ofNewFields.remove(sum)) {
+          if (sum != 0 && !sum.equals(after.get(field)) && !ofNewFields.remove(sum)) {
             lost.add(field);
           }
         });

@@ -1,5 +1,6 @@
 package dev.troupe.raft.typed;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -18,6 +19,7 @@ record Fields(List<Shape.Part> parts, boolean whole) {
   static final Fields NONE = new Fields(List.of(), true);
 
   private static final Set<String> IGNORING = Set.of("JsonIgnore", "JsonBackReference");
+  private static final Set<String> NAMING = Set.of("JsonAlias", "JsonProperty");
 
   static Fields of(Class<?> type) {
     Fields inherited = type.getSuperclass() == null ? NONE : of(type.getSuperclass());
@@ -37,6 +39,23 @@ record Fields(List<Shape.Part> parts, boolean whole) {
       }
     }
     return new Fields(List.copyOf(parts), whole);
+  }
+
+  /** The other names under which Jackson reads a constant. */
+  static List<String> aliasesOf(Enum<?> constant) {
+    List<String> aliases = new ArrayList<>();
+    try {
+      for (Annotation mark :
+          constant.getDeclaringClass().getField(constant.name()).getAnnotations()) {
+        if (NAMING.contains(mark.annotationType().getSimpleName())) {
+          Object names = Shape.invoke(mark.annotationType().getMethod("value"), mark);
+          aliases.addAll(names instanceof String[] all ? List.of(all) : List.of(names.toString()));
+        }
+      }
+    } catch (NoSuchFieldException | NoSuchMethodException notOfJackson) {
+      return List.of();
+    }
+    return aliases;
   }
 
   /** Such a class marks even its contents as transient. */

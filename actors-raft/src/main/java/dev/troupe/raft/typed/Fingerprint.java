@@ -74,6 +74,10 @@ final class Fingerprint {
     return reading;
   }
 
+  static void visit(Object value, Observer observer) {
+    var unused = ofState(observer).of(value, Object.class);
+  }
+
   /** Ignores the order of lists, which a reply often takes from a set. */
   static int ofMessage(Object message, Type declared) {
     return Long.hashCode(new Fingerprint(false, Optional.empty()).of(message, declared).orElse(0));

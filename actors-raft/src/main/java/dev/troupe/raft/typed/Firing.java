@@ -9,6 +9,7 @@ import java.util.Arrays;
  * @param command its frame; empty if the leader has rejected it
  */
 record Firing(String key, byte[] command) {
+  static final byte[] REJECTED_REPLY = Tagged.of(Tagged.REJECTED, "a timer's command");
 
   boolean wasRejected() {
     return command.length == 0;

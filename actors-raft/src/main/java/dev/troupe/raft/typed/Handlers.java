@@ -27,6 +27,15 @@ final class Handlers<S> {
       return Fingerprint.ofMessage(reply, handler.replyType());
     }
 
+    /** The {@code request} is its fingerprint from before the handler, which may change it. */
+    Outcomes.Command outcome(int request, Object reply, List<Timers.Change> changes) {
+      long started = 0;
+      for (Timers.Change change : changes) {
+        started += change.timer().map(Timer::hash).orElse(0L);
+      }
+      return new Outcomes.Command(request, fingerprintOf(reply) + Long.hashCode(started));
+    }
+
     RaftEffect<S, ?> runOn(S state, long timeMillis) {
       return handler.function().apply(state, value, timeMillis);
     }
@@ -112,7 +121,7 @@ final class Handlers<S> {
 
   private Timer timer(RaftEffect.TimerOrder order, RaftRequest<?> value, long now) {
     Request<S> command = new Request<>(behavior.handlerOf(value), value);
-    byte[] bytes = codec.writeAlike(value);
+    byte[] bytes = codec.writeAlike(value, RoundTrip.Use.REQUEST);
     if (!command.handler().isCommand()) {
       throw new IllegalArgumentException(command.name() + " is a query");
     } else if (bytes.length > LARGEST_TIMER) {
@@ -125,7 +134,7 @@ final class Handlers<S> {
         Tagged.of(Tagged.COMMAND, bytes),
         command.fingerprint(),
         codec.manifest(value),
-        FieldSums.of(value));
+        FieldSums.withEmptyFields(value));
   }
 
   /** Says why this version would not run a snapshot's timer as it was started. */
@@ -134,10 +143,12 @@ final class Handlers<S> {
     try {
       Request<S> command = read(timer.command(), Tagged.COMMAND);
       List<String> lost = FieldSums.lostIn(command.value(), timer.sums());
-      return lost.isEmpty()
-              || command.fingerprint() == timer.fingerprint()
-              || !timer.manifest().equals(codec.manifest(command.value()))
-          ? Optional.empty()
+      if (lost.isEmpty() || command.fingerprint() == timer.fingerprint()) {
+        return Optional.empty();
+      }
+      return !timer.manifest().equals(codec.manifest(command.value()))
+          ? FieldSums.gapInMigration(command.value(), timer.sums(), lost)
+              .map(gap -> "the migration of " + subject + " " + gap)
           : Optional.of(
               "%s loses or alters %s (give its serializer a migration)"
                   .formatted(subject, String.join(", ", lost)));

@@ -169,7 +169,7 @@ public final class RaftBehavior<S> {
 
   byte[] firstBytes(Codec codec) {
     try {
-      return codec.writeAlike(firstState);
+      return codec.writeAlike(firstState, RoundTrip.Use.COPIED);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "the first state of %s is refused: %s".formatted(name, e.getMessage()), e);

@@ -13,7 +13,7 @@ record Requests(RaftBehavior<?> behavior, Codec codec) {
   byte[] encode(RaftRequest<?> request) {
     try {
       byte tag = behavior.handlerOf(request).isCommand() ? Tagged.COMMAND : Tagged.QUERY;
-      return Tagged.of(tag, codec.writeAlike(request));
+      return Tagged.of(tag, codec.writeAlike(request, RoundTrip.Use.REQUEST));
     } catch (IllegalArgumentException e) {
       throw new RaftRequestException(Outcome.REJECTED, e.getMessage(), e);
     }

@@ -1,6 +1,7 @@
 package dev.troupe.raft.typed;
 
 import java.lang.reflect.Type;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,37 +44,46 @@ public final class RoundTrip {
     }
   }
 
+  /** The part that a value plays. Only of a state do handlers meet both the original and a copy. */
+  enum Role {
+    STATE,
+    /** A first state, or an entity's value. */
+    COPIED_STATE,
+    REQUEST,
+    REPLY
+  }
+
   /**
-   * How a value is used.
+   * The use of a value.
    *
    * @param changedInPlace whether handlers write to its containers, which must then take writes
    *     alike too
    */
-  record Use(Type declared, boolean isReply, BooleanSupplier changedInPlace) {
-    static final Use KEPT = new Use(Object.class, false, () -> false);
+  record Use(Type declared, Role role, BooleanSupplier changedInPlace) {
+    static final Use KEPT = new Use(Object.class, Role.STATE, () -> false);
+    static final Use COPIED = new Use(Object.class, Role.COPIED_STATE, () -> false);
+    static final Use REQUEST = new Use(Object.class, Role.REQUEST, () -> false);
 
     static Use reply(Type declared) {
-      return new Use(declared, true, () -> false);
+      return new Use(declared, Role.REPLY, () -> false);
     }
   }
 
   private final Use use;
-  private final boolean onlyCopiesAreUsed;
   private Optional<Boolean> inPlace = Optional.empty();
   private int depth;
 
-  private RoundTrip(Use use, boolean onlyCopiesAreUsed) {
-    this.onlyCopiesAreUsed = onlyCopiesAreUsed;
+  private RoundTrip(Use use) {
     this.use = use;
   }
 
   /** Throws an {@link IllegalArgumentException} that names the field in which the copy differs. */
-  public static void requireAlike(Object value, Object copy) {
+  static void requireAlike(Object value, Object copy) {
     requireAlike(value, copy, Use.KEPT);
   }
 
   static void requireAlike(Object value, Object copy, Use use) {
-    new RoundTrip(use, false).require(value, copy);
+    new RoundTrip(use).require(value, copy);
   }
 
   /**
@@ -81,7 +91,7 @@ public final class RoundTrip {
    * so a set may lose an order that nobody has chosen, as an {@code EnumSet} has.
    */
   public static void requireUsable(Object value, Object copy) {
-    new RoundTrip(Use.KEPT, true).require(value, copy);
+    requireAlike(value, copy, Use.COPIED);
   }
 
   private void require(Object value, Object copy) {
@@ -107,7 +117,7 @@ public final class RoundTrip {
     }
     Shape shape = Shape.of(value.getClass());
     if (shape.isPlain()) {
-      return isSamePlain(shape, value, copy) ? Optional.empty() : becomes(value, copy, place);
+      return isSamePlain(shape, value, copy) ? Optional.empty() : otherPlain(value, copy, place);
     }
     if (++depth > DEEPEST) {
       throw new TooDeep();
@@ -118,6 +128,17 @@ public final class RoundTrip {
             : objects(shape, value, copy, place);
     depth--;
     return difference;
+  }
+
+  /** The zone "UTC" means the offset 0, but {@code equals} and the text tell the two apart. */
+  private Optional<String> otherPlain(Object value, Object copy, Place place) {
+    if (value instanceof ZonedDateTime time
+        && time.withZoneSameInstant(time.getZone().normalized()).equals(copy)) {
+      return use.role() == Role.STATE
+          ? becomes(value, copy, place).map(why -> why + " (use a ZoneOffset)")
+          : Optional.empty();
+    }
+    return becomes(value, copy, place);
   }
 
   private static boolean isSamePlain(Shape shape, Object value, Object copy) {
@@ -180,8 +201,8 @@ public final class RoundTrip {
     boolean ordered =
         value.elements().size() > 1
             && value.isOrdered()
-            && !(use.isReply() && value.mayBeKeysOfLinkedMap())
-            && !(onlyCopiesAreUsed && value.isSetWithoutChosenOrder());
+            && !(use.role() == Role.REPLY && value.mayBeKeysOfLinkedMap())
+            && !(use.role() == Role.COPIED_STATE && value.isSetWithoutChosenOrder());
     if (ordered && !copy.isOrdered()) {
       return place.differs(
           "loses its order in a %s (declare it with its class, or as a list)"

@@ -11,27 +11,26 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps a leader from acknowledging a state that its serializer would alter. A {@link RoundTrip}
  * costs more than a fingerprint, so it is made when a field holds a new kind of value, and
- * otherwise as often as the state's size allows.
+ * otherwise as often as the state's size allows. Only sizes and the log's time decide that, so a
+ * simulation repeats it. A state that slips through gets no snapshot, so no restart alters it.
  */
 final class StateGuard {
-  /** Up to so many values, each batch has a round trip. */
-  private static final long ALWAYS = 200;
+  /** Up to so many values, about a millisecond's work, each batch has a round trip. */
+  private static final long ALWAYS = 2_000;
 
-  /** A larger state takes a twentieth of the time. One that is too large to read waits for news. */
-  private static final int PAUSE_PER_TRIP = 19;
+  /** A larger state has one after a pause, so that they take about a twentieth of the time. */
+  private static final long VALUES_PER_MILLI_OF_PAUSE = 100;
 
-  private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(1);
   private static final int KIND_BITS = 18;
 
   private final Codec codec;
   private final BitSet proven = new BitSet();
   private final Map<Integer, String> fieldsOfNewKinds = new HashMap<>();
-  private long nextTrip = System.nanoTime();
+  private long nextTrip; // in log time
 
   StateGuard(Codec codec) {
     this.codec = codec;
@@ -39,23 +38,23 @@ final class StateGuard {
 
   /** Takes the kinds of a state that has come from its serializer for proven. */
   void trust(Object state) {
-    var unused = Fingerprint.ofState(this::note).of(state, Object.class);
+    Fingerprint.visit(state, this::note);
     prove();
   }
 
   /** Says how the serializer would alter the history's state. */
-  Optional<String> objection(StateHistory<?> history, boolean inAnyCase) {
+  Optional<String> objection(StateHistory<?> history, long timeMillis, boolean inAnyCase) {
     fieldsOfNewKinds.clear();
     long values = history.survey(this::note);
-    long start = System.nanoTime();
-    boolean due = values <= ALWAYS || (!history.isLarge() && start - nextTrip >= 0);
+    boolean due = values <= ALWAYS || (!history.isLarge() && timeMillis >= nextTrip);
     if (!inAnyCase && !due && fieldsOfNewKinds.isEmpty()) {
       return Optional.empty();
     }
     try {
       var unused =
           codec.writeAlike(
-              history.state(), new RoundTrip.Use(Object.class, false, history::wasChangedInPlace));
+              history.state(),
+              new RoundTrip.Use(Object.class, RoundTrip.Role.STATE, history::wasChangedInPlace));
     } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
       String why = e instanceof Error ? "its serializer fails with " + e : e.getMessage();
       // A serializer that throws may name no field.
@@ -65,8 +64,7 @@ final class StateGuard {
               : why + "; new values are in " + new TreeSet<>(fieldsOfNewKinds.values()));
     }
     prove();
-    long end = System.nanoTime();
-    nextTrip = end + Math.min(LONGEST_PAUSE, PAUSE_PER_TRIP * (end - start));
+    nextTrip = timeMillis + values / VALUES_PER_MILLI_OF_PAUSE;
     return Optional.empty();
   }
 
@@ -89,6 +87,8 @@ final class StateGuard {
       return 0;
     } else if (value instanceof Long number) {
       return number == number.intValue() ? 0 : 1;
+    } else if (value instanceof Enum<?> constant) {
+      return constant.name().hashCode();
     } else if (value instanceof BigDecimal number) {
       return number.scale();
     } else if (value instanceof ZonedDateTime time) {

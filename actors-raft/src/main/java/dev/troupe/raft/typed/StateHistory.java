@@ -156,7 +156,15 @@ final class StateHistory<S> {
   }
 
   /** Undoes whatever a handler has done to the state since the last {@link #add}. */
-  S repair() {
+  void repair() {
+    try {
+      var unused = rebuild();
+    } catch (StackOverflowError e) {
+      var unused = DeepStack.call(this::rebuild);
+    }
+  }
+
+  private S rebuild() {
     Optional<Checked<S>> intact = checked.filter(this::isIntact);
     if (intact.isPresent()) {
       state = rerun(intact.get().state(), intact.get().position(), position());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -100,6 +101,11 @@ final class Timers {
 
   long lastDue() {
     return byTime.isEmpty() ? 0 : byTime.last().due();
+  }
+
+  /** Adds the timers to a state's fingerprint, so that a member that lacks one does not serve. */
+  OptionalLong addedTo(OptionalLong state) {
+    return state.isEmpty() ? state : OptionalLong.of(state.getAsLong() + hash);
   }
 
   /** 0 without timers, so that the fingerprints of older logs stay right. */

@@ -6,16 +6,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,30 +19,12 @@ final class TypedMachine<S> implements SpeculativeMachine {
   private static final Logger LOG = LoggerFactory.getLogger(TypedMachine.class);
   private static final String CAUSES = ", because the code was edited or is not deterministic";
 
-  /** A request that this leader has run, and whose entry is not applied yet. */
-  private record Ahead(long index, boolean isCommand, byte[] reply, List<Timers.Change> undo) {}
-
-  /** The leader keeps a command out of the log, for the reason in the message. */
-  private static final class Rejected extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    Rejected(String why) {
-      super(why, null, false, false);
-    }
-  }
-
-  private static final byte[] TIMER_REJECTED = Tagged.of(Tagged.REJECTED, "a timer's command");
-
   private final RaftBehavior<S> behavior;
   private final Codec codec;
   private final Handlers<S> handlers;
-  private final Deque<Ahead> ahead = new ArrayDeque<>();
-  private final List<Outcomes.Command> batch = new ArrayList<>();
-  private final StateGuard guard;
   private StateHistory<S> history;
   private Timers timers = new Timers();
-  private boolean guardsEachCommand; // a batch has led to a state that its serializer alters
-  private boolean guardHasRefused; // in this batch
+  private RunAhead<S> ahead;
   private OutcomeCheck check = new OutcomeCheck(Fingerprint.ALL_BITS);
   private long speculatedTo;
   private boolean cutShort;
@@ -63,8 +40,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
     this.codec = codec;
     this.handlers = new Handlers<>(behavior, codec);
     this.history = historyFrom(firstState);
-    this.guard = new StateGuard(codec);
-    guard.trust(state());
+    this.ahead = new RunAhead<>(behavior.group(), codec, handlers, history, timers);
   }
 
   private StateHistory<S> historyFrom(byte[] state) {
@@ -81,22 +57,11 @@ final class TypedMachine<S> implements SpeculativeMachine {
 
   @Override
   public long nextDeadline() {
-    return timers.nextDue();
+    return ahead.holdsTimersBack() ? Long.MAX_VALUE : timers.nextDue();
   }
 
-  /** Covers the timers, so that a member whose version lacks one does not serve. */
   private OptionalLong fingerprint() {
-    OptionalLong state = history.fingerprint();
-    return state.isEmpty() ? state : OptionalLong.of(state.getAsLong() + timers.hash());
-  }
-
-  private static Outcomes.Command outcome(
-      Request<?> command, int request, Object reply, List<Timers.Change> changes) {
-    long started = 0;
-    for (Timers.Change change : changes) {
-      started += change.timer().map(Timers.Timer::hash).orElse(0L);
-    }
-    return new Outcomes.Command(request, command.fingerprintOf(reply) + Long.hashCode(started));
+    return timers.addedTo(history.fingerprint());
   }
 
   // ---- the leader, before the log
@@ -104,115 +69,20 @@ final class TypedMachine<S> implements SpeculativeMachine {
   @Override
   public Execution speculate(long index, long timeMillis, byte[] frame) {
     speculatedTo = index;
-    if (Tagged.is(Tagged.QUERY, frame)) {
-      byte[] reply = answer(index, timeMillis, frame);
-      ahead.add(new Ahead(index, false, reply, List.of()));
-      return new Execution(frame, reply);
-    }
-    try {
-      return new Execution(frame, runAhead(index, timeMillis, frame, List.of()));
-    } catch (Rejected e) { // the log gets only the rejection, so no other member meets the cause
-      byte[] rejection = Control.REJECTION.frame(e.getMessage());
-      return new Execution(rejection, query(rejection));
-    }
+    return Tagged.is(Tagged.QUERY, frame)
+        ? ahead.query(index, frame, answer(index, timeMillis, frame))
+        : ahead.command(index, timeMillis, frame);
   }
 
   @Override
   public Execution fireTimer(long index, long timeMillis) {
     speculatedTo = index;
-    Timers.Timer due = timers.first();
-    List<Timers.Change> firing = List.of(timers.firing(due.key(), timeMillis));
-    try {
-      byte[] reply = runAhead(index, timeMillis, due.command(), firing);
-      return new Execution(new Firing(due.key(), due.command()).frame(), reply);
-    } catch (Rejected e) {
-      LOG.error(
-          "{}: the timer '{}' has no effect: {}", behavior.group(), due.key(), e.getMessage());
-      ahead.add(new Ahead(index, false, TIMER_REJECTED, timers.apply(firing)));
-      batch.add(new Outcomes.Command(0, 0));
-      return new Execution(new Firing(due.key(), new byte[0]).frame(), TIMER_REJECTED);
-    }
+    return ahead.fireTimer(index, timeMillis);
   }
 
-  /**
-   * @param firing empty for a caller's command
-   */
-  private byte[] runAhead(long index, long timeMillis, byte[] frame, List<Timers.Change> firing)
-      throws Rejected {
-    Request<S> command;
-    try {
-      command = handlers.read(frame, Tagged.COMMAND);
-    } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
-      throw new Rejected("the leader cannot read the command; upgrade all voters first: " + e);
-    }
-    if (!history.wasRead()) {
-      var unused = history.fingerprint(); // by which the guard sees a change in place
-    }
-    int request = command.fingerprint();
-    RaftEffect<S, ?> effect;
-    try {
-      effect = command.runOn(state(), timeMillis);
-    } catch (Throwable e) {
-      repair();
-      throw new Rejected(handlers.threw(command, e));
-    }
-    byte[] reply =
-        orRejected(
-            command,
-            "the reply to %s cannot be sent: %s",
-            () ->
-                firing.isEmpty()
-                    ? handlers.checkedReply(command, effect.reply())
-                    : handlers.reply(effect.reply()));
-    List<Timers.Change> changes =
-        orRejected(
-            command, "a timer of %s cannot start: %s", () -> handlers.timersOf(effect, timeMillis));
-    history.add(frame, timeMillis, effect.state());
-    if (guardsEachCommand) {
-      guardState(command);
-    }
-    List<Timers.Change> all =
-        firing.isEmpty() ? changes : Stream.concat(firing.stream(), changes.stream()).toList();
-    ahead.add(new Ahead(index, true, reply, timers.apply(all)));
-    batch.add(outcome(command, request, effect.reply(), changes));
-    return reply;
-  }
-
-  private <T> T orRejected(Request<S> command, String failure, Supplier<T> step) throws Rejected {
-    try {
-      return step.get();
-    } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
-      repair();
-      throw new Rejected(failure.formatted(command.name(), e));
-    }
-  }
-
-  private void guardState(Request<S> command) throws Rejected {
-    Optional<String> objection = guard.objection(history, true);
-    if (objection.isPresent()) {
-      guardHasRefused = true;
-      history.dropSurveyed();
-      repair();
-      String why = "the state after %s is refused: %s".formatted(command.name(), objection.get());
-      LOG.error("{}: {}", behavior.group(), why);
-      throw new Rejected(why);
-    }
-  }
-
-  /** Only the state after a batch is looked at, until one fails: then each command is. */
   @Override
   public boolean confirmBatch() {
-    if (guardsEachCommand) {
-      guardsEachCommand = guardHasRefused || batch.isEmpty();
-      guardHasRefused = false;
-    } else if (!batch.isEmpty()
-        && history.affordsFingerprint()
-        && guard.objection(history, false).isPresent()) {
-      guardsEachCommand = true;
-      batch.clear();
-      return false;
-    }
-    return true;
+    return ahead.confirmBatch();
   }
 
   @Override
@@ -221,9 +91,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
     unchecked = !history.affordsFingerprint();
     OptionalLong state = unchecked ? OptionalLong.empty() : fingerprint();
     history.gap().ifPresent(this::warnOfGap);
-    byte[] bytes = new Outcomes(batch, state).toBytes();
-    batch.clear();
-    return bytes;
+    return ahead.endBatch(state);
   }
 
   private void warnOfGap(String gap) {
@@ -244,20 +112,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
   @Override
   public void abandon() {
     speculatedTo = 0;
-    while (!ahead.isEmpty()) {
-      var unused = timers.apply(ahead.removeLast().undo());
-    }
-    if (history.dropUncommitted()) {
-      repair();
-    }
-  }
-
-  private void repair() {
-    try {
-      var unused = history.repair();
-    } catch (StackOverflowError e) {
-      var unused = DeepStack.call(history::repair);
-    }
+    ahead.abandon();
   }
 
   // ---- all members, behind the log
@@ -286,12 +141,8 @@ final class TypedMachine<S> implements SpeculativeMachine {
       wantsSnapshot = true;
       snapshotFailure = Optional.empty();
     }
-    if (!ahead.isEmpty() && ahead.peek().index() == index) {
-      Ahead own = ahead.remove();
-      if (own.isCommand()) {
-        history.commit();
-      }
-      return own.reply();
+    if (ahead.beginsAt(index)) {
+      return ahead.commitFirst();
     }
     if (Tagged.is(Tagged.QUERY, frame)) {
       return answer(index, timeMillis, frame);
@@ -313,7 +164,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
     if (check.isUnderWay()) {
       check.skip();
     }
-    return TIMER_REJECTED;
+    return Firing.REJECTED_REPLY;
   }
 
   private byte[] applyCommand(long index, long timeMillis, byte[] frame) {
@@ -323,7 +174,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
       } catch (StackOverflowError e) {
         return DeepStack.call(
             () -> {
-              var unused = history.repair();
+              history.repair();
               return run(index, timeMillis, frame);
             });
       }
@@ -332,7 +183,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
     } catch (AssertionError | LinkageError | StackOverflowError e) {
       diverge("the command at entry %s fails here with %s".formatted(index, e), e);
     }
-    repair();
+    history.repair();
     if (check.isUnderWay()) {
       check.skip();
     }
@@ -363,7 +214,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
       return Tagged.of(Tagged.REJECTED, handlers.threw(command, e));
     }
     byte[] reply = handlers.reply(effect.reply());
-    Outcomes.Command own = outcome(command, request, effect.reply(), changes);
+    Outcomes.Command own = command.outcome(request, effect.reply(), changes);
     commit(frame, timeMillis, effect.state());
     var unused = timers.apply(changes);
     return !check.isUnderWay() || check.next(index, command.name(), own)
@@ -468,7 +319,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
         }
       };
     } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
-      guardsEachCommand = true;
+      ahead.guardEachCommand();
       return out -> {
         throw failed(e);
       };
@@ -486,7 +337,6 @@ final class TypedMachine<S> implements SpeculativeMachine {
   public void restore(InputStream in) throws IOException {
     TypedSnapshot snapshot = TypedSnapshot.readFrom(new DataInputStream(in));
     speculatedTo = 0;
-    ahead.clear();
     cutShort = false;
     check = new OutcomeCheck(snapshot.bits());
     timers = Timers.of(snapshot.timers());
@@ -501,6 +351,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
               + e.getMessage(),
           e);
     }
+    ahead = new RunAhead<>(behavior.group(), codec, handlers, history, timers);
     snapshot.difference(behavior, codec, state()).ifPresent(why -> diverge(why, null));
     snapshot.timers().forEach(it -> handlers.misreading(it).ifPresent(why -> diverge(why, null)));
   }

@@ -20,7 +20,7 @@ record Replay(String holder, String member, String serializers, List<Step> steps
   /** A request's frame, and its log time. */
   record Step(byte[] frame, long timeMillis) {}
 
-  /** What a step has led to; only the fingerprints are compared. */
+  /** The outcome of a step; only the fingerprints are compared. */
   record Result(String fingerprints, String text) {}
 
   private static final int LONGEST_TEXT = 300;

@@ -122,8 +122,9 @@ final class SimulatedBehavior<S> implements Model<S> {
   }
 
   @Override
+  @SuppressWarnings("unchecked") // the bytes are written from an S
   public S initial() {
-    return behavior.firstState();
+    return (S) codec.read(behavior.firstBytes(codec)); // as each member gets it
   }
 
   @Override

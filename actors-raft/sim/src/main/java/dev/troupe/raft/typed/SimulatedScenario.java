@@ -93,7 +93,7 @@ public final class SimulatedScenario implements AutoCloseable {
 
   /** Checks the entry that the machine has made of that command. */
   public void onFiring(int version, SimRequest request, byte[] entry) {
-    if (Firing.of(entry).wasRejected()) {
+    if (!Tagged.is(Tagged.TIMER, entry) || Firing.of(entry).wasRejected()) {
       versions.get(version).onRejectedFiring(request.input());
     }
   }

@@ -3,6 +3,7 @@ package dev.troupe.raft.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import java.time.DayOfWeek;
 import java.util.AbstractSet;
 import java.util.ArrayDeque;
@@ -74,5 +75,20 @@ class ContainersTest {
     assertThat(FieldSums.lostIn(new Wallet(new Money(105), new Money(500)), before)).isEmpty();
     assertThat(FieldSums.lostIn(new Wallet(new Money(0), new Money(500)), before))
         .containsExactly("Money.cents");
+  }
+
+  enum Status {
+    OPEN,
+    @JsonAlias("PAYED")
+    PAID
+  }
+
+  @Test
+  void aConstantMayBeRenamedWithAnAlias() {
+    Box now = new Box(List.of(Status.PAID, Status.OPEN, Status.PAID));
+    assertThat(FieldSums.lostIn(now, FieldSums.of(new Box(List.of("PAYED", "OPEN", "PAYED")))))
+        .isEmpty();
+    assertThat(FieldSums.lostIn(now, FieldSums.of(new Box(List.of("PAYED", "VOID", "PAYED")))))
+        .hasSize(1);
   }
 }

@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -232,7 +233,7 @@ class RoundTripTest {
     return rejections.isEmpty();
   }
 
-  /** What a handler could see, found without the class under test. */
+  /** Describes a value as a handler sees it, without the class under test. */
   private static String observed(Object value) {
     if (value instanceof Map<?, ?> map) {
       Object first = map.get(map.keySet().iterator().next());
@@ -371,5 +372,23 @@ class RoundTripTest {
     RoundTrip.requireAlike(new HashSet<>(words), backwards);
     assertThatThrownBy(() -> RoundTrip.requireAlike(Set.of("Aa", "x"), Set.of("BB", "x")))
         .hasMessageContaining("comes back as BB");
+  }
+
+  record Open(Set<DayOfWeek> days, ZonedDateTime since) implements RaftRequest<Open>, Banks.Json {}
+
+  @Test
+  void aHarmlessChangeIsTakenWhereOnlyCopiesAreUsed() {
+    ZonedDateTime utc = Instant.EPOCH.atZone(ZoneId.of("UTC"));
+    Open inUtc = new Open(Set.of(), utc);
+    var behavior =
+        RaftBehavior.of("hours", new Open(EnumSet.allOf(DayOfWeek.class), utc))
+            .onCommand(Open.class, (old, it) -> RaftEffect.of(it, inUtc))
+            .onCommand(Add.class, (old, it) -> RaftEffect.of(inUtc, 0L));
+    MachineLog log = new MachineLog(JACKSON);
+    assertThat(new Requests(behavior, JACKSON).encode(inUtc)).isEqualTo(log.frame(inUtc));
+    assertThat(log.commit(log.machine(behavior), 0, inUtc, new Add(1)))
+        .singleElement()
+        .asString()
+        .contains("after Add", "Open.since", "use a ZoneOffset");
   }
 }

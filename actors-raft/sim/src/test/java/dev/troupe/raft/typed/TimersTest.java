@@ -112,6 +112,9 @@ class TimersTest {
     before.put("Later.hall", 7L);
     assertThat(handlers.misreading(startedWith.apply(before)).orElseThrow())
         .contains("loses or alters Later.hall");
+    var migrated = new Timers.Timer("a", 1, 0, log.frame(now), 0, "an older version", before);
+    assertThat(handlers.misreading(migrated).orElseThrow())
+        .contains("loses Later.hall, and leaves the new Later.repeats empty");
   }
 
   @Test
