@@ -21,7 +21,7 @@ import org.apache.pekko.annotation.InternalApi;
 public record BuildInfo(Optional<String> commit, Optional<String> date, Optional<Integer> format) {
 
   /** Rises with each release that writes what the last cannot read; see the upgrade page. */
-  static final int FORMAT = 5;
+  static final int FORMAT = 6;
 
   private static final String UNKNOWN = "unknown";
   private static final BuildInfo CURRENT = load();
