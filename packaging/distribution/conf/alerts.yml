@@ -74,6 +74,13 @@ groups:
           summary: "Partitions of Frangipani lack a copy"
           description: "Bring back a node, or add one."
 
+      - alert: TroupeChangesLost
+        expr: troupe_frangipani_lost_paths > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A workstation of Frangipani has lost changes of {{ $value }} paths"
+          description: "`troupe status` names the rescue folder. Take what you need from it, and delete it."
+
       - alert: TroupeCertificateExpires
         expr: troupe_certificate_expires_seconds - time() < 30 * 86400
         for: 5m

@@ -25,6 +25,8 @@ tests:
       - {series: 'troupe_gfs_master_chunks_underreplicated{instance="ill"}', values: 3+0x40}
       - {series: 'troupe_frangipani_petal_partitions_degraded{instance="well"}', values: 0+0x39 3}
       - {series: 'troupe_frangipani_petal_partitions_degraded{instance="ill"}', values: 3+0x40}
+      - {series: 'troupe_frangipani_lost_paths{instance="well"}', values: 2+0x20 0+0x19}
+      - {series: 'troupe_frangipani_lost_paths{instance="ill"}', values: 0+0x39 2}
       - {series: 'troupe_certificate_expires_seconds{instance="well",of="tls"}', values: 2678400+0x39 2505600}
       - {series: 'troupe_certificate_expires_seconds{instance="ill",of="tls"}', values: 2505600+0x40}
     promql_expr_test:
@@ -39,5 +41,6 @@ tests:
           - {labels: '{alertname="TroupeDiskShort",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupeReplicasFillHeap",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupeChunksLackReplicas",instance="ill"}', value: 1}
+          - {labels: '{alertname="TroupeChangesLost",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupePartitionsLackCopies",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupeCertificateExpires",instance="ill"}', value: 1}

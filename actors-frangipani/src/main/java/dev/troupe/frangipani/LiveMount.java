@@ -16,6 +16,7 @@ import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.Leases;
 import dev.troupe.frangipani.petal.PetalMessage.Outcome;
 import dev.troupe.frangipani.petal.Put;
+import dev.troupe.frangipani.rescue.Program;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
@@ -166,6 +167,15 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
   }
 
   @Override
+  public int lostPaths() {
+    return losses.rescue.lostPaths();
+  }
+
+  long validUntilNanos() {
+    return session.validUntilNanos();
+  }
+
+  @Override
   public void onNewServer() {
     clerk.report();
   }
@@ -228,11 +238,26 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
     } else if (file.isPresent()) {
       file.get().requireOpenAt(this);
       syncFile(file.get(), call);
+    } else if (losses.rescue.isSaving()) { // the caller will look for the copies next
+      when(() -> call.isOver() || !losses.rescue.isSaving(), () -> beginAfterReclaim(call));
     } else if (losses.any()) {
       later(losses::onToldOfAny); // all syncs that have waited hear of it
       call.fail(Reason.LEASE_LOST);
     } else {
       writeBack.sync(call, cache.dirtyBytes() > 0);
+    }
+  }
+
+  @Override
+  void syncFolder(Call<Void> call, OpenFile folder, Program by) {
+    if (reclaim != null) {
+      beginAfterReclaim(call);
+    } else if (losses.tell(folder, by)) {
+      call.fail(Reason.LEASE_LOST);
+    } else if (folder.inode == Layout.ROOT) {
+      writeBack.sync(call, cache.dirtyBytes() > 0);
+    } else {
+      syncInode(folder.inode, call);
     }
   }
 
@@ -252,12 +277,18 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
   }
 
   private void syncFile(OpenFile file, Call<Void> call) {
-    long lock = Layout.inode(file.inode);
     if (call.isOver()) {
       return;
     } else if (losses.tell(file)) {
       call.fail(Reason.LEASE_LOST);
-    } else if (cache.isDirty(lock)) {
+    } else {
+      syncInode(file.inode, call);
+    }
+  }
+
+  private void syncInode(long inode, Call<Void> call) {
+    long lock = Layout.inode(inode);
+    if (cache.isDirty(lock)) {
       writeBack.sync(call, cache.awaitsWriteBack(lock));
     } else {
       call.succeed(null);

@@ -4,13 +4,16 @@ import dev.troupe.frangipani.Changes.Change;
 import dev.troupe.frangipani.ReclaimRules.Verdict;
 import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.rescue.LostChange;
+import dev.troupe.frangipani.rescue.Program;
 import dev.troupe.frangipani.rescue.Rescue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,11 +26,15 @@ final class Losses {
   /** Beyond so many bytes, the lost pages of mappings are saved in several parts. */
   private static final long MOST_PAGE_BYTES = 16 << 20;
 
+  /** A folder's lost changes, made before {@code untilNanos}, and the processes that know. */
+  private record FolderLoss(long generation, long untilNanos, Set<Long> told) {}
+
   final KnownPaths paths;
   final Rescue rescue;
 
   private final Map<Long, Long> generations = new HashMap<>();
   private final Map<Long, LostChange.Copy> pagesByLock = new HashMap<>();
+  private final Map<Long, FolderLoss> folders = new HashMap<>();
   private long pageBytes;
   private boolean any;
 
@@ -47,6 +54,11 @@ final class Losses {
       if (verdict.loses(change.after().block)) {
         changes.add(describe(lost, change));
         generations.put(change.after().number(), change.after().generation);
+        if (change.after().isDirectory()) {
+          folders.put(
+              change.after().number(),
+              new FolderLoss(change.after().generation, lost.validUntilNanos(), new HashSet<>()));
+        }
       } else {
         kept++;
       }
@@ -175,6 +187,18 @@ final class Losses {
   /** True once. */
   boolean tell(OpenFile file) {
     return generations.remove(file.inode, file.generation);
+  }
+
+  /**
+   * True once for each process that ran when the folder's lost changes were made. Many programs
+   * sync one folder, so none may take the notice from another.
+   */
+  boolean tell(OpenFile folder, Program by) {
+    FolderLoss loss = folders.get(folder.inode);
+    return loss != null
+        && loss.generation() == folder.generation
+        && by.startNanos() - loss.untilNanos() <= 0
+        && loss.told().add(by.process());
   }
 
   boolean any() {

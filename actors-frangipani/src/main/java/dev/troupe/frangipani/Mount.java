@@ -7,6 +7,7 @@ import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.PetalClient;
 import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalMessage.Outcome;
+import dev.troupe.frangipani.rescue.Program;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
@@ -73,6 +74,11 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
 
   /** Of one open file, or of everything. It tells of lost changes. */
   void sync(Call<Void> call, Optional<OpenFile> file) {
+    flush(call);
+  }
+
+  /** Of a folder, or of everything for the root. It tells only of that folder's lost changes. */
+  void syncFolder(Call<Void> call, OpenFile folder, Program by) {
     flush(call);
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.frangipani;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.petal.Usage;
+import dev.troupe.frangipani.rescue.Program;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
@@ -300,20 +301,29 @@ public final class Vfs {
 
   /** Syncing the root syncs everything, since Linux keeps {@code sync(2)} from FUSE. */
   public VfsCall<Void> sync(OpenFile file) {
-    boolean all = file.inode == ROOT;
+    Optional<OpenFile> only = file.inode == ROOT ? Optional.empty() : Optional.of(file);
+    return sync(file, (mount, call) -> mount.sync(call, only));
+  }
+
+  /** Writes as much as {@link #sync(OpenFile)}, but spares the program the losses of others. */
+  public VfsCall<Void> sync(OpenFile folder, Program by) {
+    return sync(folder, (mount, call) -> mount.syncFolder(call, folder, by));
+  }
+
+  private VfsCall<Void> sync(OpenFile file, BiConsumer<Mount, Call<Void>> write) {
     return call(
         file.path,
         (mount, call) -> {
           Runnable sync =
               () -> {
                 if (file.mount.equals(mount) && !file.closed) {
-                  mount.sync(call, all ? Optional.empty() : Optional.of(file));
+                  write.accept(mount, call);
                 } else {
                   call.fail(Reason.LEASE_LOST);
                 }
               };
           Runnable whenUsable = () -> mount.whenUsable(call, sync);
-          if (all) {
+          if (file.inode == ROOT) {
             kernel.afterChangedPages(call, whenUsable);
           } else {
             whenUsable.run();

@@ -35,6 +35,11 @@ public final class ClerkSession {
     default String notice() {
       return "";
     }
+
+    /** The number of paths in the notice. */
+    default int lostPaths() {
+      return 0;
+    }
   }
 
   private static final int RENEWALS_PER_LEASE = 6;
@@ -72,6 +77,12 @@ public final class ClerkSession {
   @InternalApi
   public long validNanos() {
     return Math.max(0, lease.length().toNanos() / 4 * 3 - age());
+  }
+
+  /** The latest time of the monotonic clock at which the lease is or was valid. */
+  @InternalApi
+  public long validUntilNanos() {
+    return renewedNanos + lease.length().toNanos() / 4 * 3;
   }
 
   /** The monotonic clock stops while a machine is suspended, and only the wall clock shows that. */
@@ -152,7 +163,8 @@ public final class ClerkSession {
               nonce,
               lease == null ? 0 : lease.id(),
               world.clock().monotonicNanos(),
-              listener.notice()));
+              listener.notice(),
+              listener.lostPaths()));
     }
     if (channel != null) {
       channel.tick();

@@ -49,6 +49,7 @@ final class Clerks {
     long heardNanos = world.clock().monotonicNanos();
     long silentTicks;
     String notice = "";
+    int lostPaths;
 
     Session(Lease lease) {
       this.lease = lease;
@@ -102,6 +103,8 @@ final class Clerks {
               session.heardNanos = world.clock().monotonicNanos();
               session.silentTicks = 0;
               session.notice = Objects.requireNonNullElse(renew.notice(), "");
+              // An older workstation tells of a loss without its count.
+              session.lostPaths = session.notice.isEmpty() ? 0 : Math.max(1, renew.lostPaths());
             });
   }
 
@@ -261,6 +264,7 @@ final class Clerks {
         byLease.values().stream()
             .map(session -> session.notice)
             .filter(it -> !it.isEmpty())
-            .toList());
+            .toList(),
+        byLease.values().stream().mapToInt(session -> session.lostPaths).sum());
   }
 }

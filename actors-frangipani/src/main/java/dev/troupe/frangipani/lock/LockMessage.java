@@ -16,10 +16,15 @@ public sealed interface LockMessage extends KryoMessage {
    * @param sentNanos by the clerk's clock; it comes back in the answer
    * @param notice of lost changes, for the status; empty without any, and null from 60466c04, which
    *     skips it
+   * @param lostPaths their number; 0 from c132f717 and earlier
    */
   @Growing
-  record Renew(Address from, long nonce, long lease, long sentNanos, String notice)
+  record Renew(Address from, long nonce, long lease, long sentNanos, String notice, int lostPaths)
       implements LockMessage {
+    public Renew(Address from, long nonce, long lease, long sentNanos, String notice) {
+      this(from, nonce, lease, sentNanos, notice, 0);
+    }
+
     public Renew(Address from, long nonce, long lease, long sentNanos) {
       this(from, nonce, lease, sentNanos, "");
     }

@@ -22,4 +22,14 @@ public interface Rescue {
   default String notice() {
     return "";
   }
+
+  /** The number of paths in the {@link #notice}. */
+  default int lostPaths() {
+    return 0;
+  }
+
+  /** True while a loss is not yet saved. */
+  default boolean isSaving() {
+    return false;
+  }
 }

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.troupe.frangipani.NameBytes;
+import dev.troupe.frangipani.rescue.SavedLoss.LostPath;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -36,29 +37,39 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class RescueFolder implements Rescue {
   private static final Path LASTING_TEMP = Path.of("/var/tmp");
-  private static final int MOST_NOTICES = 4;
+  private static final int MOST_NAMED_LOSSES = 4;
 
   private record Loss(String cause, List<LostChange> changes) {}
 
   /** The folder is null if none could be made. */
-  private record Notice(Path folder, String text) {}
+  private record Notice(String folder, String text, int paths) {}
 
   private final String parent;
   private final Executor blocking;
   private final Consumer<String> log;
+  private final Consumer<SavedLoss> onSaved;
   private final Queue<Loss> unsaved = new ConcurrentLinkedQueue<>();
   private final Queue<Notice> notices = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean looking = new AtomicBoolean();
 
   /** With an empty {@code parent} it uses {@code /var/tmp}, or else the temporary folder. */
   public RescueFolder(ActorSystem<?> system, String parent, Consumer<String> log) {
+    this(system, parent, log, saved -> {});
+  }
+
+  /** {@code onSaved} hears of each loss, on a thread that may block. */
+  public RescueFolder(
+      ActorSystem<?> system, String parent, Consumer<String> log, Consumer<SavedLoss> onSaved) {
     this(
         work -> system.dispatchers().lookup(DispatcherSelector.blocking()).execute(work),
         parent,
-        log);
+        log,
+        onSaved);
   }
 
-  RescueFolder(Executor blocking, String parent, Consumer<String> log) {
+  RescueFolder(
+      Executor blocking, String parent, Consumer<String> log, Consumer<SavedLoss> onSaved) {
+    this.onSaved = onSaved;
     this.parent = parent;
     this.blocking = blocking;
     this.log = log;
@@ -95,72 +106,102 @@ public final class RescueFolder implements Rescue {
     } else if (looking.compareAndSet(false, true)) {
       blocking.execute(
           () -> {
-            notices.removeIf(it -> it.folder() != null && Files.notExists(it.folder()));
+            notices.removeIf(it -> SavedLoss.isSettled(it.folder()));
             looking.set(false);
           });
     }
-    return notices.stream().map(Notice::text).collect(Collectors.joining("; "));
+    List<String> all = notices.stream().map(Notice::text).toList();
+    int unnamed = Math.max(0, all.size() - MOST_NAMED_LOSSES);
+    return String.join("; ", all.subList(unnamed, all.size()))
+        + (unnamed == 0 ? "" : "; earlier losses there: " + unnamed);
+  }
+
+  @Override
+  public int lostPaths() {
+    return notices.stream().mapToInt(Notice::paths).sum();
+  }
+
+  @Override
+  public boolean isSaving() {
+    return !unsaved.isEmpty();
+  }
+
+  /** Adds a loss to the notice, which may be one of an earlier process. */
+  public void remember(SavedLoss loss) {
+    notices.add(new Notice(loss.folder(), loss.summary(), loss.paths().size()));
   }
 
   private synchronized void saveAll() {
-    for (Loss loss = unsaved.poll(); loss != null; loss = unsaved.poll()) {
-      notices.add(save(loss));
-      if (notices.size() > MOST_NOTICES) {
-        notices.poll();
+    while (!unsaved.isEmpty()) {
+      try {
+        SavedLoss saved = save(unsaved.element());
+        remember(saved);
+        onSaved.accept(saved);
+      } finally {
+        unsaved.remove();
       }
     }
   }
 
-  private Notice save(Loss loss) {
-    List<String> lines = new ArrayList<>();
+  private SavedLoss save(Loss loss) {
+    List<LostPath> paths = new ArrayList<>();
     Path folder = null;
     String where;
     try {
       folder = newFolder();
       for (LostChange change : loss.changes()) {
-        lines.add(line(loss, change) + saveCopy(folder, change, lines.size()));
-        log.accept(lines.get(lines.size() - 1));
+        paths.add(saveCopy(folder, change, line(loss, change), paths.size()));
       }
-      Files.write(folder.resolve("paths.txt"), NameBytes.encode(String.join("\n", lines) + "\n"));
+      String lines = paths.stream().map(it -> it.text() + "\n").collect(Collectors.joining());
+      Files.write(folder.resolve("paths.txt"), NameBytes.encode(lines));
       where = "see " + folder;
     } catch (IOException | InvalidPathException e) {
-      loss.changes().stream().skip(lines.size()).forEach(rest -> log.accept(line(loss, rest)));
+      for (LostChange rest : loss.changes().subList(paths.size(), loss.changes().size())) {
+        paths.add(new LostPath(rest.path(), null, line(loss, rest)));
+      }
       where = "saving them has failed (" + e + "), so see the workstation's log";
     }
-    String text = "%s changed paths on %s: %s".formatted(loss.changes().size(), host(), where);
+    paths.forEach(it -> log.accept(it.text()));
+    String text = "%s changed paths on %s: %s".formatted(paths.size(), host(), where);
     log.accept("lost " + text);
-    return new Notice(folder, text);
+    return new SavedLoss(folder == null ? null : folder.toString(), text, paths);
   }
 
   private static String line(Loss loss, LostChange change) {
     return "%s: lost %s, as %s".formatted(change.path(), change.what(), loss.cause());
   }
 
+  /** A folder that all accounts may write, and that outlasts a reboot if possible. */
+  public static Path defaultParent() {
+    return Files.isWritable(LASTING_TEMP)
+        ? LASTING_TEMP
+        : Path.of(System.getProperty("java.io.tmpdir"));
+  }
+
   private Path newFolder() throws IOException {
-    Path temp =
-        Files.isWritable(LASTING_TEMP)
-            ? LASTING_TEMP
-            : Path.of(System.getProperty("java.io.tmpdir"));
     return Files.createTempDirectory(
-        parent.isEmpty() ? temp : Files.createDirectories(Path.of(parent).toAbsolutePath()),
+        parent.isEmpty()
+            ? defaultParent()
+            : Files.createDirectories(Path.of(parent).toAbsolutePath()),
         "troupe-rescue-" + LocalDate.now(ZoneId.systemDefault()) + "-");
   }
 
-  /** Returns the end of the path's line. */
-  private static String saveCopy(Path folder, LostChange change, int number) {
+  private static LostPath saveCopy(Path folder, LostChange change, String line, int number) {
     if (change.copy().isEmpty()) {
-      return "";
+      return new LostPath(change.path(), null, line);
     }
     LostChange.Copy copy = change.copy().get();
     Path file = placeFor(folder, change.names(), number);
     try {
       write(file, copy);
-      return "; saved as "
-          + file
-          + (copy.isWhole() ? "" : ", with zeros for unchanged parts")
-          + CopyAttributes.apply(file, copy);
+      String saved =
+          "; saved as "
+              + file
+              + (copy.isWhole() ? "" : ", with zeros for unchanged parts")
+              + CopyAttributes.apply(file, copy);
+      return new LostPath(change.path(), file.toString(), line + saved);
     } catch (IOException e) {
-      return "; saving it has failed: " + e;
+      return new LostPath(change.path(), null, line + "; saving it has failed: " + e);
     }
   }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RescueFolderTest {
   @TempDir Path parent;
   private final List<String> log = new ArrayList<>();
+  private final List<SavedLoss> losses = new ArrayList<>();
 
   private static LostChange file(long offset, String text, long size, String... names) {
     var pages = new TreeMap<>(Map.of(offset, text.getBytes(UTF_8)));
@@ -37,7 +38,7 @@ class RescueFolderTest {
 
   @Test
   void eachPathIsLoggedAndSavedAndTheNoticeEndsWithTheFolder() throws IOException {
-    Rescue rescue = new RescueFolder(Runnable::run, parent.toString(), log::add);
+    Rescue rescue = new RescueFolder(Runnable::run, parent.toString(), log::add, losses::add);
     rescue.onReclaimed(
         0,
         List.of(
@@ -67,7 +68,7 @@ class RescueFolderTest {
 
   @Test
   void aCopyHasItsPermissionsAndAttributesOrItsLineNamesThem() throws IOException {
-    new RescueFolder(Runnable::run, parent.toString(), log::add)
+    new RescueFolder(Runnable::run, parent.toString(), log::add, losses::add)
         .onLost(List.of(file(0, "text", 4, "f")));
 
     Path copy;
@@ -82,9 +83,29 @@ class RescueFolderTest {
   }
 
   @Test
+  void everyLossIsCountedUntilItsFolderIsGone() throws IOException {
+    List<Runnable> work = new ArrayList<>();
+    Rescue rescue = new RescueFolder(work::add, parent.toString(), log::add, losses::add);
+    for (int i = 0; i < 6; i++) {
+      rescue.onLost(List.of(file(0, "a" + i, 2, "a"), file(0, "b", 1, "b")));
+    }
+    assertThat(rescue.isSaving()).isTrue();
+    work.forEach(Runnable::run);
+
+    assertThat(rescue.isSaving()).isFalse();
+    assertThat(rescue.lostPaths()).isEqualTo(12);
+    assertThat(rescue.notice()).endsWith("earlier losses there: 2");
+    assertThat(Path.of(losses.get(5).paths().get(0).copy())).hasContent("a5");
+
+    Files.move(Path.of(losses.get(0).folder()), parent.resolve("dealt with"));
+    work.forEach(Runnable::run);
+    assertThat(rescue.lostPaths()).isEqualTo(10);
+  }
+
+  @Test
   void withoutAFolderTheLogStillNamesEachPath() throws IOException {
     Path noFolder = Files.createFile(parent.resolve("file"));
-    Rescue rescue = new RescueFolder(Runnable::run, noFolder.toString(), log::add);
+    Rescue rescue = new RescueFolder(Runnable::run, noFolder.toString(), log::add, losses::add);
     rescue.onStop(List.of(file(0, "text", 4, "f")));
 
     assertThat(log).anyMatch(line -> line.startsWith("/f: lost"));

@@ -147,6 +147,10 @@ final class FrangipaniPart implements NodeService.Running {
         "locks",
         "Locks that workstations hold or wait for; on the lock server's node",
         it -> frangipani.locks().locks());
+    meters.gauge(
+        "lost.paths",
+        "Paths whose lost changes wait in a rescue folder; on the lock server's node",
+        it -> frangipani.locks().lostPaths());
     meters.gauge("sftp.sessions", "Open sessions at the SFTP port", it -> sftp.sessions());
   }
 

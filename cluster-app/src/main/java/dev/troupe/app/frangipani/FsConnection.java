@@ -14,8 +14,10 @@ import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.rescue.Rescue;
 import dev.troupe.frangipani.rescue.RescueFolder;
 import dev.troupe.net.NodeWorld;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,13 +52,23 @@ public final class FsConnection implements AutoCloseable {
   /** For a mounted folder, with further keys of {@code troupe.frangipani.workstation}. */
   @InternalApi
   public static FsConnection ofMount(
-      KnownCluster cluster, Optional<String> snapshot, Duration limit, Map<String, Object> keys) {
+      KnownCluster cluster,
+      Optional<String> snapshot,
+      Duration limit,
+      Map<String, Object> keys,
+      MountLosses losses)
+      throws IOException {
+    List<MountLosses.Entry> earlier = losses.list();
     return new FsConnection(
         cluster,
         snapshot,
         limit,
         keys,
-        (system, folder) -> new RescueFolder(system, folder, MountProcess::log));
+        (system, folder) -> {
+          RescueFolder rescue = new RescueFolder(system, folder, MountProcess::log, losses::add);
+          earlier.forEach(entry -> rescue.remember(entry.loss()));
+          return rescue;
+        });
   }
 
   private FsConnection(

@@ -78,7 +78,11 @@ public final class MountProcess {
 
   /** Serves until an unmount or a signal, writes all changes, and closes the connection. */
   public static void serve(
-      FsConnection connection, MountPoint point, FuseMount.Options options, Runnable onMounted)
+      FsConnection connection,
+      MountPoint point,
+      FuseMount.Options options,
+      MountLosses losses,
+      Runnable onMounted)
       throws IOException {
     AtomicBoolean signalled = new AtomicBoolean();
     CompletableFuture<Integer> status = new CompletableFuture<>();
@@ -96,6 +100,7 @@ public final class MountProcess {
         }
         mount.serve(signalled::get);
       }
+      losses.requireTold();
       mount.confirmWritten();
       deleteEmptyLog();
       status.complete(ExitCode.OK);

@@ -126,6 +126,13 @@ final class FileRequests {
     replies.answer(in, vfs.sync(of(in.int64())));
   }
 
+  void syncFolder(Request in) {
+    OpenFile folder = of(in.int64());
+    replies.answer(
+        in,
+        Programs.of(in.thread()).map(by -> vfs.sync(folder, by)).orElseGet(() -> vfs.sync(folder)));
+  }
+
   void flush(Request in) {
     replies.answer(in, vfs.flush(of(in.int64()), in.skip(8).int64()));
   }

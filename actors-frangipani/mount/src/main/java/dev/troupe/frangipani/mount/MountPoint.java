@@ -30,6 +30,19 @@ public final class MountPoint {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(5);
   private static final int MOST_LINKS = 40;
 
+  /** The state of a folder. A mount is unresponsive while it is frozen, or its cluster is away. */
+  public enum State {
+    MOUNTED,
+    UNRESPONSIVE,
+    DEAD,
+    UNMOUNTED
+  }
+
+  /** A check between an unmount's sync and its end. The mount stays if it throws. */
+  public interface Check {
+    void run() throws IOException;
+  }
+
   private final Path folder;
 
   private MountPoint(Path folder) {
@@ -135,7 +148,7 @@ public final class MountPoint {
    * Has all changes written, unmounts, and waits for the end of the mount's process. False if that
    * was dead already.
    */
-  public boolean unmount(Duration limit) throws IOException {
+  public boolean unmount(Duration limit, Check afterSync) throws IOException {
     long process =
         process().orElseThrow(() -> new IOException(folder + " is not a mount of Frangipani"));
     if (isDead()) {
@@ -143,15 +156,16 @@ public final class MountPoint {
       return false;
     }
     try (ExitReport report = ExitReport.of(process)) {
-      syncAndUnmount(process, limit);
+      syncAndUnmount(process, limit, afterSync);
       report.await(limit);
     }
     return true;
   }
 
-  private void syncAndUnmount(long process, Duration limit) throws IOException {
+  private void syncAndUnmount(long process, Duration limit, Check afterSync) throws IOException {
     try {
       run(limit, "sync");
+      afterSync.run();
       run(limit, HELPER, "-u");
     } catch (IOException e) {
       throw new IOException(
@@ -166,13 +180,30 @@ public final class MountPoint {
     run(Duration.ofMinutes(1), HELPER, "-uz");
   }
 
-  private boolean isDead() {
+  /** The account that this process runs as. */
+  public static int user() {
+    return FuseDevice.user().uid();
+  }
+
+  private boolean isDead() throws IOException {
+    return state() == State.DEAD;
+  }
+
+  public State state() throws IOException {
+    if (process().isEmpty()) {
+      return State.UNMOUNTED;
+    }
     FuseDevice.user(); // loads the native code outside the time limit
-    CompletableFuture<Boolean> dead = new CompletableFuture<>();
-    Thread probe = new Thread(() -> dead.complete(FuseDevice.isDisconnected(folder)), "fuse-probe");
+    CompletableFuture<State> state = new CompletableFuture<>();
+    Thread probe =
+        new Thread(
+            () -> state.complete(FuseDevice.isDisconnected(folder) ? State.DEAD : State.MOUNTED),
+            "fuse-probe");
     probe.setDaemon(true); // a frozen mount never answers it
     probe.start();
-    return dead.completeOnTimeout(false, PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+    return state
+        .completeOnTimeout(State.UNRESPONSIVE, PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS)
+        .join();
   }
 
   private void run(Duration limit, String... command) throws IOException {

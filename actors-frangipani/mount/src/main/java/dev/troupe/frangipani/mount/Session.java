@@ -103,7 +103,8 @@ final class Session {
       case OPEN, OPENDIR -> files.open(request);
       case READ -> reads.read(request);
       case WRITE -> files.write(request);
-      case FSYNC, FSYNCDIR -> files.sync(request);
+      case FSYNC -> files.sync(request);
+      case FSYNCDIR -> files.syncFolder(request);
       case FLUSH -> files.flush(request);
       case RELEASE, RELEASEDIR -> files.release(request);
       case GETLK -> locks.test(request);

@@ -6,7 +6,9 @@ import dev.troupe.app.files.NameCommands;
 import dev.troupe.app.files.RemoteFiles;
 import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.frangipani.FsConnection;
+import dev.troupe.app.frangipani.MountLosses;
 import dev.troupe.app.options.TimeLimit;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,7 @@ import picocli.CommandLine.ScopeType;
       NameCommands.Stat.class,
       FsMountCommands.Mount.class,
       FsMountCommands.Unmount.class,
+      FsMountCommands.Status.class,
       FsDiskCommands.Df.class,
       FsSnapshotCommand.class,
       FsDiskCommands.Check.class,
@@ -99,10 +102,10 @@ final class FsCommand extends FileCommand.Group {
     return new FsConnection(cluster.require(), Optional.ofNullable(reading.snapshot), limit);
   }
 
-  FsConnection connectionOfMount(Map<String, Object> keys) {
+  FsConnection connectionOfMount(Map<String, Object> keys, MountLosses losses) throws IOException {
     Duration limit = limit();
     return FsConnection.ofMount(
-        cluster.require(), Optional.ofNullable(reading.snapshot), limit, keys);
+        cluster.require(), Optional.ofNullable(reading.snapshot), limit, keys, losses);
   }
 
   Duration limit() {

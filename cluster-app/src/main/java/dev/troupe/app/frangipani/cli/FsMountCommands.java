@@ -4,17 +4,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.frangipani.FileErrors;
+import dev.troupe.app.frangipani.MountLosses;
 import dev.troupe.app.frangipani.MountProcess;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.TextTable;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.mount.FuseMount;
 import dev.troupe.frangipani.mount.MountPoint;
+import dev.troupe.frangipani.rescue.SavedLoss;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +41,9 @@ final class FsMountCommands {
 
     final ObjectNode result = Json.MAPPER.createObjectNode();
 
-    abstract void work(MountPoint point) throws IOException, InterruptedException;
+    /** Returns the exit status. */
+    abstract int work(MountPoint point, MountLosses losses)
+        throws IOException, InterruptedException;
 
     @Override
     public final Integer call() throws InterruptedException {
@@ -46,8 +53,7 @@ final class FsMountCommands {
       try {
         MountPoint point = MountPoint.of(folder);
         result.put("folder", point.folder().toString());
-        work(point);
-        return ExitCode.OK;
+        return work(point, new MountLosses(point));
       } catch (IOException e) {
         throw new CommandFailure(ExitCode.FAILED, FileErrors.message(e), e);
       } catch (FrangipaniException e) {
@@ -55,8 +61,19 @@ final class FsMountCommands {
       }
     }
 
+    /** Adds the losses to the result, and returns them in words. */
+    String show(List<MountLosses.Entry> entries) {
+      List<SavedLoss> all = entries.stream().map(MountLosses.Entry::loss).toList();
+      result.set(
+          "lost",
+          Json.MAPPER.valueToTree(all.stream().flatMap(it -> it.paths().stream()).toList()));
+      return MountLosses.describe(all);
+    }
+
     void say(String line) {
-      spec.commandLine().getOut().println(fs.json ? result.toPrettyString() : line);
+      spec.commandLine()
+          .getOut()
+          .println(fs.json ? TextTable.encodable(result.toPrettyString()) : line);
       spec.commandLine().getOut().flush();
     }
   }
@@ -97,23 +114,26 @@ final class FsMountCommands {
     private boolean sharedMmap;
 
     @Override
-    void work(MountPoint point) throws IOException, InterruptedException {
+    int work(MountPoint point, MountLosses losses) throws IOException, InterruptedException {
       point.prepare();
+      String earlier = show(losses.list());
       Map<String, Object> keys = workstationKeys(point);
       if (detach && !MountProcess.isDetached()) {
         Path log = Files.createTempFile("troupe-mount-", ".log");
         List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
         long pid = MountProcess.detach(arguments, point, log, fs.limit());
         result.put("pid", pid).put("log", log.toString());
-        say("mounted %s; process %s logs to %s".formatted(point.folder(), pid, log));
+        say("mounted %s; process %s logs to %s".formatted(point.folder(), pid, log) + earlier);
       } else {
         result.put("pid", ProcessHandle.current().pid());
         MountProcess.serve(
-            fs.connectionOfMount(keys),
+            fs.connectionOfMount(keys, losses),
             point,
             new FuseMount.Options(readOnly, allowOther),
-            () -> say("mounted " + point.folder()));
+            losses,
+            () -> say("mounted " + point.folder() + earlier));
       }
+      return ExitCode.OK;
     }
 
     private Map<String, Object> workstationKeys(MountPoint point) throws IOException {
@@ -132,17 +152,68 @@ final class FsMountCommands {
       name = "unmount",
       description = {
         "Writes all changes of a mount, and ends it.",
-        "It refuses while a program uses the folder."
+        "It refuses while a program uses the folder, and once after changes were lost."
       })
   static final class Unmount extends Base {
     @Override
-    void work(MountPoint point) throws IOException {
-      boolean written = point.unmount(fs.limit());
+    int work(MountPoint point, MountLosses losses) throws IOException {
+      boolean written;
+      try {
+        written = point.unmount(fs.limit(), losses::requireTold);
+        losses.requireTold();
+      } catch (IOException e) {
+        if (losses.list().stream().allMatch(MountLosses.Entry::isTold)) {
+          throw e;
+        }
+        return tell(point, losses.list());
+      }
       result.put("written", written);
       say(
           "unmounted "
               + point.folder()
-              + (written ? "" : "; its process was dead, so its last changes may be lost"));
+              + (written ? "" : "; its process was dead, so its last changes may be lost")
+              + show(losses.list()));
+      return ExitCode.OK;
+    }
+
+    private int tell(MountPoint point, List<MountLosses.Entry> entries) throws IOException {
+      String state =
+          point.process().isPresent()
+              ? "stays mounted until you repeat this command"
+              : "is unmounted, and its last changes may be lost too";
+      String text = "changes were lost; " + point.folder() + " " + state + show(entries);
+      spec.commandLine().getErr().println("troupe: " + text);
+      spec.commandLine().getErr().flush();
+      if (fs.json) {
+        result.put("written", false);
+        say(text);
+      }
+      MountLosses.markTold(entries);
+      return ExitCode.FAILED;
+    }
+  }
+
+  @Command(
+      name = "status",
+      description = {
+        "Shows a mount's state, the files whose changes it has lost, and their rescued copies.",
+        "It exits with 0 if the mount answers and has no loss. Deleting a rescue folder ends its loss."
+      })
+  static final class Status extends Base {
+    @Override
+    int work(MountPoint point, MountLosses losses) throws IOException {
+      MountPoint.State state = point.state();
+      String name = state.name().toLowerCase(Locale.ROOT);
+      Optional<Long> process = point.process();
+      List<MountLosses.Entry> entries = losses.list();
+      result.put("state", name).put("pid", process.orElse(null));
+      say(
+          point.folder()
+              + " is "
+              + name
+              + process.map(pid -> " (process " + pid + ")").orElse("")
+              + show(entries));
+      return state == MountPoint.State.MOUNTED && entries.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
   }
 }
