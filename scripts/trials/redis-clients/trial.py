@@ -75,6 +75,7 @@ class Trial:
                 f'troupe.node {{ name = n{port}, data = "{RUN}/n{port}", roles = [store]\n'
                 f"ports {{ redis = {port}, http = {port + 1}, cluster = {port + 2} }}\n"
                 f"members {{ {members} }} }}\n"
+                "troupe.redis.request-timeout = 1700 ms\n"  # shorter than the outage
             )
             command = [TOP / "troupe", "node", "--config", config]
             self.start(port, command, TROUPE_JAVA_OPTIONS=" ".join(SMALL_JVM))

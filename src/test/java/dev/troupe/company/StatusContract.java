@@ -3,6 +3,7 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
@@ -49,8 +50,9 @@ final class StatusContract {
     assertThat(node.path("reachable").isBoolean()).as("reachable of %s", node).isTrue();
     assertThat(node.path("groups").isArray()).as("groups of %s", node).isTrue();
     assertThat(node.path("services").isObject()).as("services of %s", node).isTrue();
+    // Only a node that runs the store tells that port.
     assertKeys(
-        node.path("ports"),
+        node.path("ports").<ObjectNode>deepCopy().without("sentinel"),
         "redis",
         "http",
         "cluster",

@@ -7,6 +7,7 @@ import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftNotice;
 import dev.troupe.raft.kv.FeedPage;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.SubscriberCounts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -104,6 +105,14 @@ public final class ShardedStore implements GroupClient {
         && calls.get(0).kind() == Call.Kind.READ
         && FeedPage.isQuery(calls.get(0).payload())) {
       askFeed(calls.get(0));
+      return;
+    }
+    if (calls.size() == 1
+        && isSharded()
+        && calls.get(0).kind() == Call.Kind.WRITE
+        && SubscriberCounts.isReport(calls.get(0).payload())) {
+      // With several groups PUBLISH counts its own node's subscribers, as in Redis Cluster.
+      clientsThread.execute(() -> answer(calls.get(0), Resp.OK));
       return;
     }
     Optional<String> noRoom = groups.setup.usage().lackOfRoom();

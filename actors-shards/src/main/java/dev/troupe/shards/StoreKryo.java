@@ -25,5 +25,7 @@ final class StoreKryo implements KryoModule {
     table.continueIn(70_880, 70_899);
     table.add(70_880, ClusterCensus.Ask.class);
     table.add(70_881, ClusterCensus.Counts.class);
+    table.add(70_890, SentinelPeers.Ask.class);
+    table.add(70_891, SentinelPeers.Listening.class);
   }
 }

@@ -17,6 +17,7 @@ import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.redis.RedisServer;
 import dev.troupe.raft.redis.RedisSettings;
+import dev.troupe.raft.redis.sentinel.SentinelSettings;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.net.BindException;
@@ -58,8 +59,8 @@ public final class StoreNode implements Extension {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
   /**
-   * For answers that are under way when the node is told to stop. Above the default request
-   * timeout: client libraries send again what a closed connection left unanswered.
+   * For answers that are under way when the node is told to stop. Longer than an election: client
+   * libraries send again what a closed connection left unanswered.
    */
   private static final Duration GRACE = Duration.ofSeconds(2);
 
@@ -88,6 +89,7 @@ public final class StoreNode implements Extension {
             Optional.ofNullable(port.get())
                 .map(open -> open.countSubscribers(question))
                 .orElse(Map.of()));
+    SentinelPeers.serve(node, () -> Optional.ofNullable(port.get()));
     QuorumRoom room = new QuorumRoom(node, ROLE, this::groups, QuorumRoom::minority);
     room.report(
         DiskBudget.of(node.system()).forLogged(ROLE, () -> usage.figures(0).bytes()), any -> true);
@@ -139,6 +141,7 @@ public final class StoreNode implements Extension {
   @InternalApi
   public static void check(Config config) {
     RedisSettings.of(config);
+    SentinelSettings.of(config);
     ShardSettings.of(config);
     HostSetup.Settings.of(config);
     if (KvSettings.of(config).maxCommandBytes() >= RaftSettings.of(config).maxCommandBytes()) {
@@ -190,9 +193,30 @@ public final class StoreNode implements Extension {
    * @throws IllegalStateException if this node has none
    */
   public int port() {
+    return openPort().port();
+  }
+
+  private RedisServer.Bound openPort() {
     return Optional.ofNullable(port.get())
-        .orElseThrow(() -> new IllegalStateException("this node's Redis port is not open"))
-        .port();
+        .orElseThrow(() -> new IllegalStateException("this node's Redis port is not open"));
+  }
+
+  /**
+   * Opens a port for clients of Redis Sentinel, with the host, password and TLS of the Redis port.
+   * Call it on each voter.
+   *
+   * @param number 0 for any that is free
+   * @return the port's number
+   * @throws IllegalStateException if this node has no Redis port, or has a Sentinel port already
+   */
+  public synchronized int listenAsSentinel(int number) throws IOException {
+    if (openPort().sentinelPort() != 0) {
+      throw new IllegalStateException("the Sentinel port is open already");
+    }
+    String masterName = SentinelSettings.of(config).masterName();
+    return PortBinding.await(
+        openPort().openSentinelPort(number, masterName, new SentinelPeers(node, host, part)),
+        "port " + number);
   }
 
   /** Waits up to two seconds for the answers that are under way. The node's stop calls it. */

@@ -10,6 +10,7 @@ import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
 import dev.troupe.testing.Await;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,6 +112,16 @@ class StoreNodeTest {
     count.addAndGet(50);
   }
 
+  private void awaitLeaderAsMaster(int sentinelPort) {
+    await(
+        () -> {
+          try (Jedis sentinel = new Jedis("127.0.0.1", sentinelPort)) {
+            return assertThat(sentinel.sentinelGetMasterAddrByName("mymaster"))
+                .containsExactly("127.0.0.1", String.valueOf(store(leader()).port()));
+          }
+        });
+  }
+
   private static void assertAtomic(Jedis client) {
     client.watch("{a}x");
     Transaction both = client.multi();
@@ -122,12 +133,15 @@ class StoreNodeTest {
   }
 
   @Test
-  void commandsRunOnceAndInOrderThroughCrashesOfLeadersWithOneGroupAndWithTwo() {
+  void commandsRunOnceAndInOrderThroughCrashesOfLeadersWithOneGroupAndWithTwo() throws IOException {
     cluster = TroupeCluster.ofVoters(3).workers(1).config(PATIENT).with(StoreNode::get).start();
     Jedis forwarded = client("w1");
     assertAtomic(forwarded);
     String first = leader();
+    int sentinel = store("w1").listenAsSentinel(0);
+    awaitLeaderAsMaster(sentinel);
     countThrough(forwarded, () -> cluster.crash(first));
+    awaitLeaderAsMaster(sentinel);
     assertAtomic(client(leader()));
     cluster.restart(first);
     assertThat(client(first).get("a")).isEqualTo(forwarded.get("a"));

@@ -44,6 +44,9 @@ final class Commands {
       store.feed().setKeyEvents((int) ask.number());
       return Resp.OK;
     }
+    if (ask.op() == KvOp.SUBSCRIBERS) {
+      return store.feed().subscribers().apply(ask, time);
+    }
     if (ask.count() < least()) {
       return KvErrors.MALFORMED;
     }

@@ -20,6 +20,7 @@ final class Feed {
   private static final long PAGE_BYTES = 4 << 20;
 
   private final ArrayDeque<Kept> kept = new ArrayDeque<>();
+  private final SubscriberCounts subscribers = new SubscriberCounts();
   private long head;
   private long bytes;
   private long time;
@@ -28,6 +29,10 @@ final class Feed {
   /** How many events there have been. */
   long head() {
     return head;
+  }
+
+  SubscriberCounts subscribers() {
+    return subscribers;
   }
 
   /** See {@link KeyEvents}. */
@@ -74,6 +79,9 @@ final class Feed {
 
   /** Forgets old events; between entries. */
   void advanceTo(long timeMillis) {
+    if (timeMillis != time) {
+      subscribers.advanceTo(timeMillis);
+    }
     time = timeMillis;
     while (!kept.isEmpty()
         && (bytes > KEPT_BYTES || time - kept.element().timeMillis() > KEPT_MILLIS)) {

@@ -12,6 +12,7 @@ final class KeyPositions {
   static int[] of(KvReader ask) {
     return switch (ask.op()) {
       case TIME, SCRIPT_LOAD, SCRIPT_EXISTS, EXEC, EXEC_QUERIES, FEED, REPLY, KEY_EVENTS -> NONE;
+      case SUBSCRIBERS -> NONE;
       case COLLECTION_QUERY, COLLECTION_WRITE -> {
         Invocation command = ask.invocation();
         yield command == null ? NONE : command.keyPositions();

@@ -99,7 +99,10 @@ public enum KvOp {
   KEY_EVENTS(28, Kind.QUERY, 5),
   /** Changes that setting to the number. */
   @InternalApi
-  SET_KEY_EVENTS(55, Kind.COMMAND, 5);
+  SET_KEY_EVENTS(55, Kind.COMMAND, 5),
+  /** A node's {@linkplain SubscriberCounts#report report} of its subscribers. */
+  @InternalApi
+  SUBSCRIBERS(63, Kind.COMMAND, 6);
 
   private enum Kind {
     QUERY,

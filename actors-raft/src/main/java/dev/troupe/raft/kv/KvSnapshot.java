@@ -30,6 +30,10 @@ final class KvSnapshot implements StateMachine.Capture {
   private static final int PLUS_SCRIPTS = 2;
   private static final int PLUS_TYPES = 4;
   private static final int LATEST = WITH_VERSIONS + PLUS_TYPES;
+
+  /** Added to any version: {@link SubscriberCounts} follow the header. */
+  private static final int PLUS_SUBSCRIBERS = 1 << 8;
+
   private static final int COLLECTION = -1;
   private static final int MAX_LENGTH = 1 << 29;
 
@@ -40,6 +44,7 @@ final class KvSnapshot implements StateMachine.Capture {
   private final boolean plain;
   private final long events;
   private final int keyEvents;
+  private final SubscriberCounts subscribers;
   private SlotTable[] slots;
 
   KvSnapshot(long time, Store store) {
@@ -51,6 +56,7 @@ final class KvSnapshot implements StateMachine.Capture {
     this.plain = store.isPlain();
     this.events = store.feed().head();
     this.keyEvents = store.feed().keyEvents();
+    this.subscribers = store.feed().subscribers().copy();
   }
 
   @Override
@@ -59,9 +65,13 @@ final class KvSnapshot implements StateMachine.Capture {
     DataOutputStream data = new DataOutputStream(chunks);
     data.writeInt(MAGIC);
     int version = versions.areKept() ? WITH_VERSIONS : WITHOUT_VERSIONS;
+    version += subscribers.isEmpty() ? 0 : PLUS_SUBSCRIBERS;
     data.writeInt(version + (!plain ? PLUS_TYPES : scripts.isEmpty() ? 0 : PLUS_SCRIPTS));
     data.writeLong(time);
     data.writeLong(size);
+    if (!subscribers.isEmpty()) {
+      subscribers.writeTo(data);
+    }
     if (versions.areKept()) {
       versions.writeTo(data);
     }
@@ -121,12 +131,16 @@ final class KvSnapshot implements StateMachine.Capture {
     if (magic != MAGIC) {
       throw new IOException("not a snapshot of a key-value store: " + Integer.toHexString(magic));
     }
-    int version = data.readInt();
+    int form = data.readInt();
+    int version = form & ~PLUS_SUBSCRIBERS;
     if (version < WITHOUT_VERSIONS || version > LATEST) {
       throw new IOException("snapshot of version " + version + ", this node reads up to " + LATEST);
     }
     long time = data.readLong();
     long size = data.readLong();
+    if (form != version) {
+      store.feed().subscribers().readFrom(data);
+    }
     if (version % 2 == 0) {
       store.versions().readFrom(data);
     }

@@ -41,8 +41,10 @@ record StoreKeyspace(Store store, long time, boolean countsHits) implements Keys
   }
 
   @Override
-  public void publish(byte[] channel, byte[] message) {
+  public long publish(byte[] channel, byte[] message) throws CommandException {
+    effort().charge(store.feed().subscribers().workOfMatching(channel));
     store.feed().add(new FeedEvent(channel, message));
+    return store.feed().subscribers().receivers(channel, time);
   }
 
   @Override

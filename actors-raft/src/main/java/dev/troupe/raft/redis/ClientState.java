@@ -22,6 +22,7 @@ final class ClientState {
   final ClientLogin login;
   final Selection selection = new Selection();
   boolean atSlotsPort;
+  boolean atSentinelPort;
   int protocol = RESP2;
 
   boolean askedForMap;

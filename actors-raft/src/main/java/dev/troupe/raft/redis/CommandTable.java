@@ -72,6 +72,8 @@ final class CommandTable {
   private static void server() {
     local("command", -1, "loading stale admin", "All commands", ServerCommands::command);
     local("info", -1, "loading stale admin", "About this node", ServerCommands::info);
+    local("role", 1, "loading stale fast admin", "Master or sentinel", SentinelCommands::role);
+    local("sentinel", -2, "admin", "Where the master is", SentinelCommands::sentinel);
     local("config", -2, "admin", "GET, SET, RESETSTAT", ConfigCommands::config);
     local("troupe.backup", 3, "noscript troupe", "A page of a backup", BackupCommands::page);
     local("cluster", -2, "fast", "Where the slots are", ClusterCommands::cluster);
@@ -173,6 +175,7 @@ final class CommandTable {
     if (!connection.client().login.mayRead() && !spec.hasFlag("no_auth")) {
       throw new CommandException("NOAUTH Authentication required.");
     }
+    SentinelCommands.admit(connection, spec);
     Subscriptions.admit(connection.client(), spec);
     connection.client().selection.admit(spec, connection.transaction(), command);
     return spec;
@@ -271,7 +274,7 @@ final class CommandTable {
     return spec;
   }
 
-  private static String unknown(RespCommand command) {
+  static String unknown(RespCommand command) {
     StringBuilder message = new StringBuilder("ERR unknown command '");
     message.append(command.excerpt(0)).append("', with args beginning with: ");
     for (int i = 1; i < command.count() && message.length() < 256; i++) {

@@ -35,9 +35,12 @@ final class ConnectionCommands {
 
   static void reset(RedisConnection connection, RespCommand c) {
     connection.transaction().clear();
-    connection.hubCommands().unsubscribeAll();
-    connection.client().reset();
-    connection.reply(Resp.simple("RESET"));
+    Runnable reset =
+        () -> {
+          connection.client().reset();
+          connection.reply(Resp.simple("RESET"));
+        };
+    connection.subscriber().unsubscribe(connection.subscriber().all(), topic -> {}, reset);
   }
 
   static void auth(RedisConnection connection, RespCommand c) throws CommandException {
@@ -87,7 +90,7 @@ final class ConnectionCommands {
     }
     client.protocol = protocol;
     client.name = name == null ? client.name : name;
-    connection.reply(greeting(client, connection.front().mode()));
+    connection.reply(greeting(client, connection.front().mode(connection.front().portOf(client))));
   }
 
   private static int protocol(RespCommand c) throws CommandException {
@@ -117,7 +120,7 @@ final class ConnectionCommands {
             Resp.bulk("mode"),
             Resp.bulk(mode),
             Resp.bulk("role"),
-            Resp.bulk("master"),
+            Resp.bulk(client.atSentinelPort ? "sentinel" : "master"),
             Resp.bulk("modules"),
             Resp.EMPTY_ARRAY));
   }

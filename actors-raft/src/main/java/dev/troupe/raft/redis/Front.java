@@ -16,9 +16,12 @@ import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.redis.feed.Census;
 import dev.troupe.raft.redis.feed.Hub;
 import dev.troupe.raft.redis.feed.Loop;
+import dev.troupe.raft.redis.feed.SubscriberReports;
 import dev.troupe.raft.redis.feed.Topics;
+import dev.troupe.raft.redis.sentinel.Sentinel;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
+import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,7 @@ final class Front {
   final AtomicLong lastClientId = new AtomicLong();
   final Map<Long, ClientState> connected = new ConcurrentSkipListMap<>();
   final AtomicInteger blocked = new AtomicInteger();
+  final PendingSubscriptions pendingSubscriptions = new PendingSubscriptions();
   final String runId = newRunId();
   final long startedNanos = System.nanoTime();
   volatile Users users;
@@ -54,6 +58,8 @@ final class Front {
   volatile ClientPort sockets;
   volatile int port;
   volatile int slotsPort;
+  volatile int sentinelPort;
+  volatile Sentinel sentinel; // null without that port
   volatile Stats stats; // replaced by CONFIG RESETSTAT
 
   /** True once a WATCH of this node has been answered: from the first one on the store knows. */
@@ -65,6 +71,7 @@ final class Front {
   private final BooleanSupplier removed;
   private final IntSupplier revision;
   private volatile Hub hub; // from the first connection on
+  private volatile SubscriberReports reports;
 
   Front(
       GroupClient group,
@@ -102,7 +109,15 @@ final class Front {
   /** The one hub of this server, which works on the loop of the first connection. */
   synchronized Hub hub(Loop loop) {
     if (hub == null) {
-      hub = new Hub(new UnlessRemoved(group, removed), loop, this::hasTypes);
+      GroupClient store = new UnlessRemoved(group, removed);
+      hub = new Hub(store, loop, this::hasTypes);
+      reports =
+          new SubscriberReports(
+              store,
+              loop,
+              hub.topics(),
+              new SecureRandom().nextLong(),
+              () -> revision() >= KvOp.SUBSCRIBERS.revision());
     }
     return hub;
   }
@@ -110,6 +125,14 @@ final class Front {
   /** For a connection, so the hub exists. */
   Topics topics() {
     return hub.topics();
+  }
+
+  SubscriberReports reports() {
+    return reports;
+  }
+
+  boolean isLongWithoutLeader() {
+    return sentinel != null && sentinel.isWithoutLeader();
   }
 
   Map<String, Long> countSubscribers(List<String> question) {
@@ -175,11 +198,14 @@ final class Front {
   }
 
   int portOf(ClientState client) {
-    return client.atSlotsPort ? slotsPort : port;
+    return client.atSlotsPort ? slotsPort : client.atSentinelPort ? sentinelPort : port;
   }
 
   /** As HELLO and INFO say it. */
-  String mode() {
+  String mode(int atPort) {
+    if (sentinel != null && atPort == sentinelPort) {
+      return "sentinel";
+    }
     return slotMap().isPresent() ? "cluster" : "standalone";
   }
 

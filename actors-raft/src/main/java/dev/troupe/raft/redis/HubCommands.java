@@ -1,30 +1,20 @@
 package dev.troupe.raft.redis;
 
 import dev.troupe.raft.CallFailure;
-import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.command.Blocking;
 import dev.troupe.raft.redis.feed.Hub;
 import dev.troupe.raft.redis.feed.Loop;
-import dev.troupe.raft.redis.feed.Subscriber;
-import dev.troupe.raft.redis.feed.Topic;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * One connection's blocking commands and subscriptions, which the {@link Hub} answers. Such a
+ * One connection's blocking commands, and others whose reply does not come from the group. Such a
  * command begins once all replies before it are written, and nothing behind it is decoded until it
  * ends. Belongs to the connection's event loop.
  */
-final class HubCommands implements Subscriber {
-  /** The memory of a subscription beside its name, here and in the hub. */
-  private static final int TOPIC_OVERHEAD = 256;
-
-  private static final long MOST_TOPIC_BYTES = 64 << 20;
-
+final class HubCommands {
   private final RedisConnection connection;
   private final ClientState client;
   private final Front front;
@@ -35,7 +25,6 @@ final class HubCommands implements Subscriber {
   private boolean busy;
   private boolean gone;
   private boolean expectsElement;
-  private long topicBytes;
 
   HubCommands(RedisConnection connection, EventExecutor executor) {
     this.connection = connection;
@@ -116,77 +105,10 @@ final class HubCommands implements Subscriber {
     return client.blocked;
   }
 
-  /** For a reply that comes from another thread, and is never a failure. */
+  /** For a reply that comes from another thread, and is never a failure; null adds none. */
   void await(Supplier<CompletionStage<byte[]>> reply) {
     busy = true;
     next = () -> reply.get().thenAcceptAsync(this::finish, loop);
-  }
-
-  void subscribe(List<Topic> topics) throws CommandException {
-    long bytes = topics.stream().mapToLong(HubCommands::bytes).sum();
-    if (topicBytes + bytes > MOST_TOPIC_BYTES) {
-      throw new CommandException(
-          "ERR a connection's subscriptions take at most 64 MiB, with 256 bytes for each");
-    } else if (front.budget.refuses(topicBytes + bytes)) {
-      throw new CommandException(Failures.USED_UP);
-    }
-    busy = true;
-    next =
-        () -> hub.subscribe(this, topics, done -> loop.execute(() -> onSubscribed(topics, done)));
-  }
-
-  private void onSubscribed(List<Topic> topics, boolean effective) {
-    if (gone) {
-      topics.forEach(topic -> hub.topics().remove(topic, this));
-    } else if (effective) {
-      for (Topic topic : topics) {
-        count(client.topics(topic.isPattern()).add(topic) ? bytes(topic) : 0);
-        Subscriptions.confirm(connection, topic.isPattern() ? "psubscribe" : "subscribe", topic);
-      }
-    }
-    finish(effective || gone ? null : Failures.reply(CallFailure.NO_LEADER));
-  }
-
-  void unsubscribe(Topic topic) {
-    if (client.topics(topic.isPattern()).remove(topic)) {
-      count(-bytes(topic));
-      hub.topics().remove(topic, this);
-    }
-  }
-
-  void unsubscribeAll() {
-    Stream.concat(client.channels.stream(), client.patterns.stream())
-        .toList()
-        .forEach(this::unsubscribe);
-  }
-
-  private static long bytes(Topic topic) {
-    return (long) TOPIC_OVERHEAD + topic.name().length();
-  }
-
-  private void count(long bytes) {
-    topicBytes += bytes;
-    front.budget.add(bytes);
-  }
-
-  @Override
-  public void onMessage(Topic topic, byte[] resp3, byte[] resp2) {
-    loop.execute(
-        () -> {
-          if (client.topics(topic.isPattern()).contains(topic)) {
-            connection.push(client.isResp2() ? resp2 : resp3);
-          }
-        });
-  }
-
-  @Override
-  public void onGap() {
-    loop.execute(
-        () -> {
-          if (client.isSubscribed()) {
-            connection.close("this node has missed messages", false);
-          }
-        });
   }
 
   /** The connection is gone. */
@@ -194,6 +116,5 @@ final class HubCommands implements Subscriber {
     gone = true;
     next = null;
     stopWaiting();
-    unsubscribeAll();
   }
 }

@@ -86,6 +86,14 @@ final class InfoReply implements Request.Rendering {
     return Resp.bulk(sections());
   }
 
+  /** The reply at the Sentinel port, which has no sections about data. */
+  byte[] ofSentinel(String section) {
+    wanted.retainAll(Set.of("server", "clients", "stats", "cpu", "sentinel"));
+    String before = sections();
+    return Resp.bulk(
+        wants("sentinel") ? before + (before.isEmpty() ? "" : "\r\n") + section : before);
+  }
+
   private String sections() {
     return new InfoSections(front, port).text(wanted);
   }

@@ -32,9 +32,9 @@ final class InfoSections {
           new Section("Cluster", InfoSections::cluster),
           new Section("Troupe", InfoSections::troupe));
 
-  /** Of these, and of the one that the group tells. */
+  /** Of these, and of those that the group and the sentinel tell. */
   static final List<String> NAMES =
-      Stream.concat(ALL.stream().map(Section::name), Stream.of("keyspace")).toList();
+      Stream.concat(ALL.stream().map(Section::name), Stream.of("keyspace", "sentinel")).toList();
 
   private final Front front;
   private final int port;
@@ -60,7 +60,7 @@ final class InfoSections {
   private void server() {
     long up = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - front.startedNanos);
     line("redis_version", InfoReply.COMPATIBLE_VERSION);
-    line("redis_mode", front.mode());
+    line("redis_mode", front.mode(port));
     line("os", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
     line("arch_bits", Integer.getInteger("sun.arch.data.model", Long.SIZE));
     line("process_id", ProcessHandle.current().pid());

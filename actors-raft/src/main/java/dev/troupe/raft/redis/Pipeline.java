@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * The commands of one connection between their decoding and their replies. It decides how a query
@@ -45,9 +46,7 @@ final class Pipeline {
   private static final byte[] NO_REPLY = {};
   private static final int LEAST_ESTIMATE = 64;
   private static final long NOT_WAITING = Long.MIN_VALUE;
-
-  /** How long a batch waits for what others have asked for, before it is refused. */
-  private static final long LONGEST_WAIT = TimeUnit.SECONDS.toNanos(1);
+  private static final BooleanSupplier NOT_HELD = () -> false;
 
   private final GroupClient group;
   private final RedisSettings settings;
@@ -67,6 +66,7 @@ final class Pipeline {
   private long bulkyEstimate;
   private long batchSince; // System.nanoTime at which its first request was decoded
   private long waitingSince = NOT_WAITING; // System.nanoTime
+  private BooleanSupplier batchHeld = NOT_HELD;
   private boolean inputWaits; // for a reply that what comes behind it depends on
   private boolean failed; // and what follows was sent before the client could know
   private boolean broken;
@@ -119,9 +119,15 @@ final class Pipeline {
     }
   }
 
+  /** Keeps the next batch here while the condition holds, for half of its time at most. */
+  void holdWhile(BooleanSupplier condition) {
+    batchHeld = condition;
+  }
+
   /** False if the connection should be read from no more until replies have left. */
   boolean hasRoom() {
     return !inputWaits
+        && !isWaiting()
         && batch.size() + owed.size() < settings.maxOutstandingCommands()
         && commandBytes < settings.maxOutstandingBytes()
         && (bulky == 0 || (bulky + 1) * bulkyEstimate <= mostExpected());
@@ -131,9 +137,14 @@ final class Pipeline {
     return Math.min(settings.maxOutputBytes() / 2, budget.share());
   }
 
-  /** True if what all connections have asked for has to come before the batch asks for more. */
+  /** True if the batch waits for what other connections have asked for. */
   boolean isWaiting() {
     return waitingSince != NOT_WAITING;
+  }
+
+  /** When to look again at a batch that waits: the longer it has, the more rarely. */
+  long pauseMillis() {
+    return Math.min(100, 1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - waitingSince) / 8);
   }
 
   /** True if a command has failed that the client could not know of when it sent the next. */
@@ -155,7 +166,7 @@ final class Pipeline {
 
   /** Sends off what was added since the last time: one batch. It stays if it has to wait. */
   void dispatch() {
-    if (batch.isEmpty()) {
+    if (batch.isEmpty() || (batchHeld.getAsBoolean() && !hasWaitedLong())) {
       return;
     }
     int failuresBefore = failuresEver.get(); // first: what fails from now on is seen later
@@ -176,6 +187,7 @@ final class Pipeline {
     batch.clear();
     batchHasCommands = false;
     batchBulky = 0;
+    batchHeld = NOT_HELD;
     waitingSince = NOT_WAITING;
   }
 
@@ -184,7 +196,7 @@ final class Pipeline {
     if (waitingSince == NOT_WAITING) {
       waitingSince = now;
     }
-    return now - waitingSince > LONGEST_WAIT;
+    return now - waitingSince > settings.requestTimeout().toNanos() / 2;
   }
 
   /** All that had been received is dispatched: what comes now may be sent with knowledge of it. */

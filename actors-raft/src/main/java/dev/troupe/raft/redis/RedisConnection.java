@@ -22,15 +22,21 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisConnection.class);
 
-  private static final int WAIT_MILLIS = 2;
+  /** The port that a client has come to. */
+  enum Port {
+    REDIS,
+    SLOTS,
+    SENTINEL
+  }
 
   private final Front front;
-  private final boolean atSlotsPort;
+  private final Port port;
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private ChannelHandlerContext context;
   private ClientState client;
   private Transaction transaction;
   private HubCommands hubCommands;
+  private ClientSubscriber subscriber;
   private RespDecoder decoder;
   private LoopWaker waker;
   private Pipeline pipeline;
@@ -45,9 +51,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   private boolean inTurn;
   private boolean waiting; // for what others have asked for
 
-  RedisConnection(Front front, boolean atSlotsPort) {
+  RedisConnection(Front front, Port port) {
     this.front = front;
-    this.atSlotsPort = atSlotsPort;
+    this.port = port;
   }
 
   @Override
@@ -60,10 +66,12 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
             Addresses.text(ctx.channel().localAddress()),
             System.nanoTime(),
             front.login(ctx.channel()));
-    client.atSlotsPort = atSlotsPort;
+    client.atSlotsPort = port == Port.SLOTS;
+    client.atSentinelPort = port == Port.SENTINEL;
     front.connected.put(client.id, client);
     transaction = new Transaction(front);
     hubCommands = new HubCommands(this, ctx.executor());
+    subscriber = new ClientSubscriber(this, new EventLoopOfHub(ctx.executor()));
     decoder = new RespDecoder(front.limits, front.settings.maxInlineBytes(), ctx.alloc());
     int largest = front.limits.maxValueBytes();
     waker = front.waker(ctx.executor());
@@ -86,6 +94,14 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     return hubCommands;
   }
 
+  ClientSubscriber subscriber() {
+    return subscriber;
+  }
+
+  Port port() {
+    return port;
+  }
+
   Front front() {
     return front;
   }
@@ -100,10 +116,14 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   /** Adds a message for a subscriber, which CLIENT REPLY does not silence. */
   void push(byte[] message) {
     pipeline.add(message);
-    if (pipeline.bytes() > front.settings.maxOutputBytes()) {
+    limitMessages(pipeline.bytes());
+    wake();
+  }
+
+  void limitMessages(long unreadBytes) {
+    if (unreadBytes > front.settings.maxOutputBytes()) {
       close("its unread messages are more than troupe.redis.max-output-bytes", true);
     }
-    wake();
   }
 
   /** Sends the command that is being executed to the group. */
@@ -125,6 +145,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     client.askedForNodes = false;
     executing = front.stats.of(spec);
     executing.calls.increment();
+    front.pendingSubscriptions.order(spec, pipeline);
   }
 
   void requireWriter(String command) throws CommandException {
@@ -252,7 +273,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     watch.afterFlush();
     if (pipeline.isWaiting() && !waiting) {
       waiting = true;
-      context.executor().schedule(this::waited, WAIT_MILLIS, TimeUnit.MILLISECONDS);
+      context.executor().schedule(this::waited, pipeline.pauseMillis(), TimeUnit.MILLISECONDS);
     }
     // Only a read shows that a blocked client is gone.
     boolean listens =
@@ -371,12 +392,13 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     pipeline.discard();
     transaction.clear();
     hubCommands.close();
+    subscriber.close();
     decoder.close();
     front.budget.add(-accountedInput);
     accountedInput = 0;
   }
 
-  /** For a server that shuts down: takes no more commands and closes when all are answered. */
+  /** From any thread: takes no more commands and closes when all are answered. */
   void shutDown() {
     context
         .executor()

@@ -14,7 +14,10 @@ import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.lane.EventLoops;
 import dev.troupe.raft.lane.NodeLoop;
+import dev.troupe.raft.redis.RedisConnection.Port;
 import dev.troupe.raft.redis.feed.Census;
+import dev.troupe.raft.redis.sentinel.Peers;
+import dev.troupe.raft.redis.sentinel.Sentinel;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -60,6 +63,22 @@ public final class RedisServer {
     default CompletionStage<Integer> openSlotsPort(int port) {
       return CompletableFuture.failedFuture(new UnsupportedOperationException("no second port"));
     }
+
+    /** Like {@link #openSlotsPort}, for clients of Redis Sentinel. */
+    @InternalApi
+    default CompletionStage<Integer> openSentinelPort(int port, String masterName, Peers peers) {
+      return CompletableFuture.failedFuture(new UnsupportedOperationException("no Sentinel port"));
+    }
+
+    /** The Sentinel port; 0 if there is none. */
+    @InternalApi
+    default int sentinelPort() {
+      return 0;
+    }
+
+    /** See {@link Sentinel#expectClients}. */
+    @InternalApi
+    default void expectClientsOfSentinel() {}
 
     /** Lets PUBSUB count the subscribers at other nodes, too. */
     @InternalApi
@@ -184,7 +203,7 @@ public final class RedisServer {
 
     CompletionStage<Bound> open() {
       CompletableFuture<Bound> bound = new CompletableFuture<>();
-      ChannelFuture binding = listen(front.settings.port(), false);
+      ChannelFuture binding = listen(front.settings.port(), Port.REDIS);
       binding.addListener(
           done -> {
             if (done.isSuccess()) {
@@ -198,7 +217,7 @@ public final class RedisServer {
     }
 
     private void opened(Channel server) {
-      front.port = ((InetSocketAddress) server.localAddress()).getPort();
+      front.port = number(server);
       var sampling =
           server
               .eventLoop()
@@ -207,15 +226,18 @@ public final class RedisServer {
       LOG.info("Redis protocol at {}", Addresses.text(server.localAddress()));
     }
 
-    private ChannelFuture listen(int port, boolean forSlots) {
+    private ChannelFuture listen(int port, Port kind) {
       return front.sockets.listen(
           port,
           this::setOptions,
           (client, admitted) -> {
-            if (admitted) {
+            if (kind == Port.SENTINEL
+                && (front.sentinel == null || front.sentinel.isWithoutMaster())) {
+              var unused = client.close();
+            } else if (admitted) {
               front.stats.accepted.increment();
               between.accept(client.pipeline());
-              client.pipeline().addLast(new RedisConnection(front, forSlots));
+              client.pipeline().addLast(new RedisConnection(front, kind));
             } else {
               front.stats.refused.increment();
               ClientPort.refuse(client, "-ERR max number of clients reached\r\n");
@@ -238,15 +260,67 @@ public final class RedisServer {
 
     @Override
     public CompletionStage<Integer> openSlotsPort(int port) {
-      ChannelFuture binding = listen(port, true);
-      Channel second = binding.channel();
+      return openFurther(
+          port,
+          Port.SLOTS,
+          server -> {
+            front.slotsPort = number(server);
+            LOG.info("Redis Cluster protocol at {}", Addresses.text(server.localAddress()));
+          });
+    }
+
+    @Override
+    public CompletionStage<Integer> openSentinelPort(int port, String masterName, Peers peers) {
+      return openFurther(
+          port,
+          Port.SENTINEL,
+          server -> {
+            Sentinel sentinel =
+                new Sentinel(
+                    masterName, peers, new EventLoopOfHub(server.eventLoop()), this::closeClients);
+            front.sentinelPort = number(server);
+            front.sentinel = sentinel;
+            sentinel.start();
+            var unused = server.closeFuture().addListener(closed -> sentinel.stop());
+            LOG.info("Redis Sentinel protocol at {}", Addresses.text(server.localAddress()));
+          });
+    }
+
+    @Override
+    public int sentinelPort() {
+      return front.sentinelPort;
+    }
+
+    @Override
+    public void expectClientsOfSentinel() {
+      Optional.ofNullable(front.sentinel).ifPresent(Sentinel::expectClients);
+    }
+
+    private void closeClients(boolean atSentinelPort) {
+      Port kind = atSentinelPort ? Port.SENTINEL : Port.REDIS;
+      var unused =
+          front
+              .sockets
+              .channels()
+              .close(
+                  channel -> {
+                    RedisConnection connection = channel.pipeline().get(RedisConnection.class);
+                    return connection != null && connection.port() == kind;
+                  });
+    }
+
+    private static int number(Channel server) {
+      return ((InetSocketAddress) server.localAddress()).getPort();
+    }
+
+    private CompletionStage<Integer> openFurther(int port, Port kind, Consumer<Channel> opened) {
+      ChannelFuture binding = listen(port, kind);
       CompletableFuture<Integer> bound = new CompletableFuture<>();
       binding.addListener(
           done -> {
             if (done.isSuccess()) {
-              front.slotsPort = ((InetSocketAddress) second.localAddress()).getPort();
-              LOG.info("Redis Cluster protocol at {}", Addresses.text(second.localAddress()));
-              bound.complete(front.slotsPort);
+              opened.accept(binding.channel());
+              bound.complete(number(binding.channel()));
             } else {
               bound.completeExceptionally(done.cause());
             }

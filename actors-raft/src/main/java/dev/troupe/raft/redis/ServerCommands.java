@@ -40,11 +40,15 @@ final class ServerCommands {
    * The number of keys comes from the group; where that does not answer, INFO does all the same.
    */
   static void info(RedisConnection connection, RespCommand c) {
+    if (connection.client().atSentinelPort) {
+      SentinelCommands.info(connection, c);
+      return;
+    }
     Front front = connection.front();
     Optional<IntPredicate> slots = slotsOfKeyspace(connection);
     InfoReply info =
         new InfoReply(front, front.portOf(connection.client()), slots.orElse(slot -> false), c);
-    if (!info.wants("keyspace") || slots.isEmpty()) {
+    if (!info.wants("keyspace") || slots.isEmpty() || front.isLongWithoutLeader()) {
       connection.reply(info.without());
       return;
     }

@@ -50,7 +50,7 @@ final class Subscriptions {
 
   static void subscribe(RedisConnection connection, RespCommand c) throws CommandException {
     Limits.keys(c, connection.front().limits);
-    connection.hubCommands().subscribe(named(c, 1, c.is(0, "psubscribe")));
+    connection.subscriber().subscribe(named(c, 1, c.is(0, "psubscribe")));
   }
 
   static void unsubscribe(RedisConnection connection, RespCommand c) {
@@ -61,10 +61,7 @@ final class Subscriptions {
     if (named.isEmpty()) {
       confirm(connection, what, null);
     }
-    for (Topic topic : named) {
-      connection.hubCommands().unsubscribe(topic);
-      confirm(connection, what, topic);
-    }
+    connection.subscriber().unsubscribe(named, topic -> confirm(connection, what, topic), () -> {});
   }
 
   private static List<Topic> named(RespCommand c, int from, boolean patterns) {
@@ -130,7 +127,7 @@ final class Subscriptions {
     };
   }
 
-  /** PUBLISH answers with the receivers at its own node, as in Redis Cluster. */
+  /** With several groups PUBLISH counts the receivers at its own node, as in Redis Cluster. */
   static byte[] withReceivers(Front front, byte[] publish) {
     Invocation command = KvParts.invocation(publish).orElseThrow();
     return command.withExtra(front.topics().receivers(command.words().get(1))).encode();

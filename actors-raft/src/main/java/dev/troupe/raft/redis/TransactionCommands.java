@@ -104,6 +104,8 @@ final class TransactionCommands {
       } else if (spec.name().equals("select")) {
         connection.client().selection.select(connection, c);
         transaction.queue(Resp.OK);
+      } else if (spec.name().equals("role")) {
+        transaction.queue(SentinelCommands.role(connection));
       } else if (spec.name().equals("unwatch")) {
         transaction.queue(Resp.OK); // EXEC ends all watching anyway
       } else {

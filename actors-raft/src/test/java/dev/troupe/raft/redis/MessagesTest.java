@@ -44,6 +44,87 @@ class MessagesTest {
   }
 
   @Test
+  void publishCountsTheSubscribersOfAllNodesAlsoInScriptsAndTransactions() {
+    try (Redis other = redis.otherNode();
+        RawClient far = other.connect()) {
+      listener.ask("SUBSCRIBE news");
+      far.commands("SUBSCRIBE news", "PSUBSCRIBE n*").replies(2);
+      assertThat(
+              publisher
+                  .commands(
+                      "PUBLISH news 1",
+                      "EVAL return(redis.call('publish','news','2')) 0",
+                      "MULTI",
+                      "PUBLISH news 3",
+                      "EXEC")
+                  .replies(5))
+          .containsExactly(":3", ":3", "+OK", "+QUEUED", "[:3]");
+      assertThat(far.commands("UNSUBSCRIBE").replies(7)).endsWith("[unsubscribe, news, :1]");
+      assertThat(publisher.ask("PUBLISH news 4")).isEqualTo(":2");
+      assertThat(far.commands("RESET").replies(2)).endsWith("+RESET");
+      assertThat(publisher.ask("PUBLISH news 5")).isEqualTo(":1");
+      listener.close();
+      Await.until(() -> far.ask("PUBLISH news 6").equals(":0"));
+    }
+  }
+
+  @Test
+  void aNodeThatTheStoreHasForgottenReportsAllItsSubscribersAgain() {
+    listener.ask("SUBSCRIBE old");
+    redis.group.advance(200_000);
+    listener.ask("SUBSCRIBE new");
+    Await.until(() -> publisher.ask("EVAL return(redis.call('publish','old','m')) 0").equals(":1"));
+  }
+
+  @Test
+  void aPipelineHearsWhatItPublishesBetweenItsSubscribeAndUnsubscribe() {
+    listener.ask("HELLO 3");
+    assertThat(
+            listener
+                .commands(
+                    "PUBLISH c before",
+                    "SUBSCRIBE c",
+                    "PUBLISH c between",
+                    "UNSUBSCRIBE c",
+                    "PUBLISH c after")
+                .replies(6))
+        .map(reply -> reply.replace(">", ""))
+        .startsWith(":0", "[subscribe, c, :1]")
+        .contains(":1", "[message, c, between]")
+        .endsWith("[unsubscribe, c, :0]", ":0");
+  }
+
+  @Test
+  void aPublishWaitsForTheSubscribeThatCameBeforeItOnAnotherConnection() {
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    redis.group.fail(
+        call -> {
+          begun.complete(null);
+          return FeedPage.isQuery(call.payload()) ? CallFailure.NO_LEADER : null;
+        });
+    listener.commands("SUBSCRIBE c");
+    begun.join();
+    publisher.commands("PUBLISH c m");
+    try (RawClient third = redis.connect()) {
+      Await.until(() -> third.ask("CLIENT LIST").contains("cmd=publish"));
+    }
+    redis.group.fail(call -> null);
+    assertThat(publisher.reply()).isEqualTo(":1");
+    assertThat(listener.replies(2)).containsExactly("[subscribe, c, :1]", "[message, c, m]");
+  }
+
+  @Test
+  void membersOfAnEarlierReleaseGetNoReports() {
+    redis.revision = 5;
+    listener.ask("SUBSCRIBE c");
+    assertThat(
+            publisher
+                .commands("PUBLISH c m", "EVAL return(redis.call('publish','c','m')) 0")
+                .replies(2))
+        .containsExactly(":1", ":0");
+  }
+
+  @Test
   void pubsubCountsTheOtherNodesOrSaysThatItCannot() {
     listener.ask("SUBSCRIBE c");
     redis.server.countWith(

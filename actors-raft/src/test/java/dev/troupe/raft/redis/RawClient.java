@@ -117,6 +117,8 @@ final class RawClient implements AutoCloseable {
         return "nil3";
       case '*':
         return rest.equals("-1") ? "nil array" : elements(Integer.parseInt(rest));
+      case '>':
+        return ">" + elements(Integer.parseInt(rest));
       case '%':
         return "%" + elements(2 * Integer.parseInt(rest));
       default:

@@ -15,13 +15,14 @@ import java.util.concurrent.TimeUnit;
 /** A server in front of a {@link FakeGroup}, on a free port. */
 final class Redis implements AutoCloseable {
 
-  final FakeGroup group = new FakeGroup();
+  final FakeGroup group;
   volatile int revision = KvCommand.REVISION;
   final RedisServer.Bound server;
 
   final Users users = new Users();
 
-  private Redis(Config config) {
+  private Redis(Config config, FakeGroup group) {
+    this.group = group;
     RaftStatus status =
         new RaftStatus(
             "fake",
@@ -61,7 +62,13 @@ final class Redis implements AutoCloseable {
    * With these settings, one in each line, over the defaults, but with more time for slow machines.
    */
   static Redis start(String... settings) {
-    return new Redis(config("troupe.redis.request-timeout = 5 s", String.join("\n", settings)));
+    return new Redis(
+        config("troupe.redis.request-timeout = 5 s", String.join("\n", settings)), new FakeGroup());
+  }
+
+  /** A further server in front of the same group, which ends with either. */
+  Redis otherNode() {
+    return new Redis(config(), group);
   }
 
   static Config config(String... settings) {

@@ -23,7 +23,9 @@ class RedisSettingsTest {
     assertThat(redis.port()).isEqualTo(6379);
     assertThat(redis.host()).isEqualTo("127.0.0.1");
     assertThat(redis.unknownOutcome()).isEqualTo(RedisSettings.UnknownOutcome.ERROR);
-    assertThat(redis.requestTimeout()).as("Jedis waits for 2 s").isLessThan(Duration.ofSeconds(2));
+    assertThat(redis.requestTimeout())
+        .as("outlasts the longest script")
+        .isEqualTo(Duration.ofSeconds(30));
     assertThat(KvSettings.of(ConfigFactory.load()).maxValueBytes()).isEqualTo(1 << 20);
   }
 

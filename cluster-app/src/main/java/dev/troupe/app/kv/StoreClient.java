@@ -29,7 +29,7 @@ public final class StoreClient implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
 
-  /** Well above the time after which a node answers whatever has become of a command. */
+  /** Well above an election. A node that takes longer may be cut off, so the next is tried. */
   private static final Duration REPLY_LIMIT = Duration.ofSeconds(6);
 
   private static final int WINDOW = 1;

@@ -2,7 +2,7 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.PortBinding;
 import dev.troupe.raft.Raft;
@@ -33,7 +33,8 @@ import org.apache.pekko.annotation.InternalApi;
     settings = "shards",
     ports = {
       @ServiceSpec.Port(name = "redis", number = 7410, section = "troupe.redis"),
-      @ServiceSpec.Port(name = "slots", number = 7416, section = "troupe.redis")
+      @ServiceSpec.Port(name = "slots", number = 7416, section = "troupe.redis"),
+      @ServiceSpec.Port(name = "sentinel", number = 17414, section = "troupe.redis")
     },
     commands = {"dev.troupe.app.kv.cli.KvCommand", "dev.troupe.app.kv.cli.ShardsCommand"},
     simulations = "dev.troupe.app.kv.cli.SimRaftCommand",
@@ -82,16 +83,18 @@ public final class StoreService implements DeclaredService {
     NodeSettings settings = node.settings();
     Consumer<ChannelPipeline> tls = node.clientTls("Redis", Optional.empty());
     Part part = new Part(new NodeStoreHost(node.system(), settings));
-    NodePort opening = NodePort.REDIS;
+    String opening = "redis";
     try {
       RedisServer.Bound door = part.store.listen(part.shards, tls);
-      opening = NodePort.SLOTS;
-      int slots = settings.ports().get(opening);
+      opening = "slots";
+      int slots = node.port(opening);
       PortBinding.await(door.openSlotsPort(slots), "port " + slots);
+      opening = "sentinel";
+      part.store.listenAsSentinel(node.port(opening));
       return part;
     } catch (BindException e) {
       part.close();
-      throw opening.cannotListen(settings.ports().get(opening), e.getCause());
+      throw DeclaredPort.named(opening).cannotListen(node.port(opening), e.getCause());
     } catch (Exception e) {
       part.close();
       throw e;

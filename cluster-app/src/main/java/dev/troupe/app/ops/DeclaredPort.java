@@ -1,5 +1,6 @@
 package dev.troupe.app.ops;
 
+import java.net.BindException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -66,6 +67,12 @@ public record DeclaredPort(String name, int number, String role, String section)
   /** Its usual number on node {@code i} of a machine, counted from 1. */
   public int at(int basePort, int i) {
     return number + basePort - ClusterFile.USUAL_BASE_PORT + Place.PORTS_A_NODE * (i - 1);
+  }
+
+  /** The failure to open it, which names its setting. */
+  public BindException cannotListen(int chosen, Throwable cause) {
+    String why = "cannot listen at port %s (troupe.node.ports.%s)".formatted(chosen, name);
+    return (BindException) new BindException(why).initCause(cause);
   }
 
   @Override

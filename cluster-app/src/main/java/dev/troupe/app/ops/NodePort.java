@@ -64,8 +64,7 @@ public enum NodePort {
   /** The failure to open it, which names its setting. */
   @InternalApi
   public BindException cannotListen(int number, Throwable cause) {
-    String why = "cannot listen at port %s (troupe.node.ports.%s)".formatted(number, key());
-    return (BindException) new BindException(why).initCause(cause);
+    return declared.cannotListen(number, cause);
   }
 
   /**

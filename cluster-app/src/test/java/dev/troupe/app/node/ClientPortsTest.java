@@ -95,6 +95,7 @@ class ClientPortsTest {
     static Probe of(DeclaredPort port) {
       return switch (port.name()) {
         case "redis", "slots" -> new Probe("GET k\r\n", "-NOAUTH");
+        case "sentinel" -> new Probe("SENTINEL MASTERS\r\n", "-NOAUTH");
         case "memcached" -> new Probe("get k\r\n", "unauthenticated");
         case "zookeeper" -> new Probe("ruok", "imok");
         case "sftp" -> new Probe("", "SSH-2.0");
@@ -222,7 +223,7 @@ class ClientPortsTest {
     } catch (ConnectException refused) {
       listens = false;
     }
-    assertThat(listens).isEqualTo(!is(port, "redis", "slots"));
+    assertThat(listens).isEqualTo(!is(port, "redis", "slots", "sentinel"));
   }
 
   @ParameterizedTest

@@ -142,9 +142,9 @@ public final class Execution extends WordList {
     return value.isEmpty() && value.type() != ValueType.STREAM ? null : value;
   }
 
-  byte[] publish() {
-    keyspace.publish(bytes(1), bytes(2));
-    return Resp.integer(extra());
+  byte[] publish() throws CommandException {
+    // Where nodes make no reports, only the count of the client's node is known.
+    return Resp.integer(Math.max(extra(), keyspace.publish(bytes(1), bytes(2))));
   }
 
   Reply reply() {

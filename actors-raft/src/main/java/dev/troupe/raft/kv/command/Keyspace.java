@@ -1,5 +1,6 @@
 package dev.troupe.raft.kv.command;
 
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.value.Aggregate;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -12,7 +13,8 @@ public interface Keyspace {
   /** Sets a value of either kind; null removes the key. */
   void set(byte[] key, Object value, boolean keepsDeadline);
 
-  void publish(byte[] channel, byte[] message);
+  /** Returns the subscribers that the nodes have reported. */
+  long publish(byte[] channel, byte[] message) throws CommandException;
 
   /** Log time, in milliseconds. */
   long time();

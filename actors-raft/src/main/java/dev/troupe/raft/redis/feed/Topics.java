@@ -18,13 +18,11 @@ public final class Topics {
   private final Map<Topic, Set<Subscriber>> channels = new ConcurrentHashMap<>();
   private final Map<Topic, Set<Subscriber>> patterns = new ConcurrentHashMap<>();
 
-  Topics() {}
-
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return channels.isEmpty() && patterns.isEmpty();
   }
 
-  void add(Topic topic, Subscriber subscriber) {
+  public void add(Topic topic, Subscriber subscriber) {
     (topic.isPattern() ? patterns : channels)
         .compute(
             topic,
@@ -65,7 +63,11 @@ public final class Topics {
     return patterns.size();
   }
 
-  private int subscribers(Topic topic) {
+  List<Topic> all() {
+    return Stream.concat(channels.keySet().stream(), patterns.keySet().stream()).toList();
+  }
+
+  int subscribers(Topic topic) {
     return of(topic).size();
   }
 
@@ -84,7 +86,7 @@ public final class Topics {
         patterns.keySet().stream().filter(pattern -> new Glob(pattern.bytes()).matches(channel)));
   }
 
-  void deliver(byte[] channel, byte[] message) {
+  public void deliver(byte[] channel, byte[] message) {
     matching(channel)
         .forEach(
             topic -> {

@@ -123,7 +123,9 @@ class AnyWordsTest {
     }
 
     @Override
-    public void publish(byte[] channel, byte[] message) {}
+    public long publish(byte[] channel, byte[] message) {
+      return 0;
+    }
 
     @Override
     public long time() {
