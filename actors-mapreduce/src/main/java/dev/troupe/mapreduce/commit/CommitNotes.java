@@ -3,8 +3,6 @@ package dev.troupe.mapreduce.commit;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.BadValue;
-import dev.troupe.mapreduce.task.table.Column;
-import dev.troupe.mapreduce.task.table.ColumnNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
-/** What a commit tells the user. It travels among the run's counters. */
+/** The counters by which a commit reports the table's new version and its changed columns. */
 @InternalApi
 public final class CommitNotes {
   /** The counter with the version that the run has committed to a table with a log. */
@@ -36,7 +34,19 @@ public final class CommitNotes {
                   FitRules.folders(before.partitionedBy()),
                   FitRules.folders(after.partitionedBy())));
     }
-    compare("", before.columns(), after.columns(), changes);
+    for (ColumnChange change : ColumnChange.between(before.columns(), after.columns())) {
+      if (change.before() == null || change.after() == null) {
+        changes.add(
+            "the column " + change.path() + (change.after() == null ? " is gone" : " is new"));
+      } else if (!change.before().isPlaceholder()) {
+        changes.add(
+            "the column %s was %s, and is %s"
+                .formatted(
+                    change.path(),
+                    ColumnChange.type(change.before()),
+                    ColumnChange.type(change.after())));
+      }
+    }
     return counters(changes);
   }
 
@@ -60,39 +70,6 @@ public final class CommitNotes {
                     .toList(),
                 layout.folders());
     return changes(shape.apply(before), shape.apply(after));
-  }
-
-  private static void compare(
-      String outer, List<Column> before, List<Column> after, List<String> changes) {
-    List<String> old = ColumnNames.of(before);
-    List<String> now = ColumnNames.of(after);
-    for (Column column : before) {
-      int index = now.indexOf(column.name());
-      if (index < 0) {
-        changes.add("the column " + outer + column.name() + " is gone");
-      } else {
-        compare(outer + column.name(), column, after.get(index), changes);
-      }
-    }
-    now.stream()
-        .filter(name -> !old.contains(name))
-        .forEach(name -> changes.add("the column " + outer + name + " is new"));
-  }
-
-  private static void compare(String name, Column before, Column after, List<String> changes) {
-    if (before.isUntyped() || after.isUntyped()) {
-      return;
-    } else if (!FitRules.type(before).equals(FitRules.type(after))) {
-      changes.add(
-          "the column %s was %s, and is %s"
-              .formatted(name, FitRules.type(before), FitRules.type(after)));
-    } else if (before.kind() == Column.Kind.RECORD) {
-      compare(name + ".", before.children(), after.children(), changes);
-    } else {
-      for (int i = 0; i < before.children().size(); i++) {
-        compare(name + "[]", before.child(i), after.child(i), changes);
-      }
-    }
   }
 
   private static Map<String, Long> counters(List<String> changes) {

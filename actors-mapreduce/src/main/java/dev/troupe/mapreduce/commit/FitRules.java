@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.commit;
 
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.Placeholders;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -76,52 +77,28 @@ public final class FitRules {
   /** Names each column that is missing on one side, or has another type. */
   public static Optional<String> misfit(List<Column> table, List<Column> run, boolean mayAdd) {
     List<String> faults = new ArrayList<>();
-    compare("", table, run, mayAdd, faults);
-    return faults.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", faults));
-  }
-
-  private static void compare(
-      String outer, List<Column> table, List<Column> run, boolean mayAdd, List<String> faults) {
-    List<String> names = ColumnNames.of(run);
-    for (Column column : table) {
-      int index = names.indexOf(column.name());
-      if (index < 0) {
-        faults.add("the run lacks the column " + outer + column.name());
+    List<String> added = new ArrayList<>();
+    for (ColumnChange change : ColumnChange.between(table, run)) {
+      if (change.before() == null) {
+        added.add(change.path());
+      } else if (change.after() == null) {
+        faults.add("the run lacks the column " + change.path());
+      } else if (change.before().isPlaceholder()) {
+        faults.add(Placeholders.advice(change.path().replace("[]", ""), change.after()));
       } else {
-        compare(outer + column.name(), column, run.get(index), mayAdd, faults);
+        faults.add(
+            "its column %s is %s, and the run's is %s"
+                .formatted(
+                    change.path(),
+                    ColumnChange.type(change.before()),
+                    ColumnChange.type(change.after())));
       }
     }
-    List<String> known = ColumnNames.of(table);
-    List<String> added =
-        names.stream().filter(name -> !known.contains(name)).map(name -> outer + name).toList();
     if (!mayAdd && !added.isEmpty()) {
       faults.add(
           "it has no column %s (-D %s=true adds it)"
               .formatted(String.join(", ", added), ADD_COLUMNS));
     }
-  }
-
-  private static void compare(
-      String name, Column theirs, Column ours, boolean mayAdd, List<String> faults) {
-    if (theirs.kind() == Column.Kind.UNKNOWN || ours.kind() == Column.Kind.UNKNOWN) {
-      return;
-    } else if (!type(theirs).equals(type(ours))) {
-      faults.add(
-          "its column %s is %s, and the run's is %s".formatted(name, type(theirs), type(ours)));
-    } else if (theirs.kind() == Column.Kind.RECORD) {
-      compare(name + ".", theirs.children(), ours.children(), mayAdd, faults);
-    } else {
-      for (int i = 0; i < theirs.children().size(); i++) {
-        compare(name + "[]", theirs.child(i), ours.child(i), mayAdd, faults);
-      }
-    }
-  }
-
-  static String type(Column column) {
-    return switch (column.kind()) {
-      case DECIMAL -> "decimal(" + column.precision() + "," + column.scale() + ")";
-      case RECORD -> "a record";
-      default -> column.kind().plain.getSimpleName();
-    };
+    return faults.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", faults));
   }
 }

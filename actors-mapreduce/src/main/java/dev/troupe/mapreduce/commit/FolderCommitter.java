@@ -41,12 +41,6 @@ final class FolderCommitter implements TableCommitter {
     return new KeyFolders(files, write).earlier();
   }
 
-  private CompletionStage<Boolean> isRepeat(JobFiles files, TableWrite write) {
-    return write.key().isEmpty()
-        ? completedStage(false)
-        : earlier(files, write).thenApply(run -> run.isRepeatedBy(write));
-  }
-
   @Override
   public CompletionStage<Optional<String>> begin(JobFiles files, TableWrite write) {
     ReplaceRules.checkPossible(write);
@@ -99,7 +93,7 @@ final class FolderCommitter implements TableCommitter {
   }
 
   /**
-   * What a run does to the table.
+   * A run's effect on the table.
    *
    * @param replaced its folders that go
    */

@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.commit;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.FolderColumns;
@@ -24,12 +23,10 @@ record LayoutCheck(TableWrite write, Layout table) {
   }
 
   void check(Layout run) {
-    boolean mayAdd =
-        new Parameters(write.parameters())
-            .choice(FitRules.ADD_COLUMNS, "false", "true")
-            .equals("true");
+
     Optional<String> misfit =
-        FitRules.misfit(table, run, FolderColumns.of(write.table() + "/").keySet(), mayAdd);
+        FitRules.misfit(
+            table, run, FolderColumns.of(write.table() + "/").keySet(), write.mayAddColumns());
     if (misfit.isPresent()) {
       throw new InvalidJobException(
           "the output does not fit the table " + write.table() + ": " + misfit.get());

@@ -57,6 +57,6 @@ public final class RunColumns {
         .thenApply(
             own ->
                 own.map(
-                    found -> ColumnLists.converted(writer, file.path(), found.columns(), model)));
+                    found -> ColumnLists.converted(writer, file.path(), found.copied(), model)));
   }
 }

@@ -27,8 +27,15 @@ public interface TableCommitter {
    */
   CompletionStage<Map<String, String>> kept(JobFiles files, TableWrite write);
 
-  /** What has become of the run with this key; without a key, of the {@link Unconfirmed} one. */
+  /** Finds the earlier run with this key, or without a key the {@link Unconfirmed} one. */
   CompletionStage<EarlierRun> earlier(JobFiles files, TableWrite write);
+
+  /** Whether the run has a key by which it is skipped; see {@link EarlierRun#isRepeatedBy}. */
+  default CompletionStage<Boolean> isRepeat(JobFiles files, TableWrite write) {
+    return write.key().isEmpty()
+        ? CompletableFuture.completedFuture(false)
+        : earlier(files, write).thenApply(run -> run.isRepeatedBy(write));
+  }
 
   /**
    * Looks at the table before any task runs and before the input is listed, and changes nothing.

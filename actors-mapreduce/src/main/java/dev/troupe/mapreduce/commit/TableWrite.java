@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
@@ -89,6 +90,11 @@ public record TableWrite(
 
   public WriteMode mode() {
     return WriteMode.of(parameters);
+  }
+
+  /** Whether the run may bring columns that the table lacks. */
+  public boolean mayAddColumns() {
+    return new Parameters(parameters).choice(FitRules.ADD_COLUMNS, "false", "true").equals("true");
   }
 
   /** Whether one rename commits it. */

@@ -14,7 +14,7 @@ import org.apache.pekko.annotation.InternalApi;
 public record EarlierRun(State state, OptionalLong input) {
   public static final EarlierRun NONE = new EarlierRun(State.ABSENT, OptionalLong.empty());
 
-  /** What has become of its rows. */
+  /** Tells whether the table still has the run's rows. */
   @InternalApi
   public enum State {
     /** There was no such run, or the table was deleted, or rolled back to a time before it. */

@@ -103,12 +103,15 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
                 InputPlan.withLoggedFiles(spec, all, files, JobPaths.folder(job))
                     .thenCompose(whole -> PinnedFiles.pin(whole, files))
                     .thenCompose(pinned -> joined(job, pinned, all, files, limits, workers)))
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof InvalidJobException
-                        || failure.getCause() instanceof IllegalArgumentException
-                    ? refused(failure.getCause().getMessage())
-                    : CompletableFuture.failedStage(failure));
+        .exceptionallyCompose(JobPlan::refusedIfInvalid);
+  }
+
+  /** A mistake in the job refuses it; any other failure stays one. */
+  static CompletionStage<JobPlan> refusedIfInvalid(Throwable failure) {
+    return failure.getCause() instanceof InvalidJobException
+            || failure.getCause() instanceof IllegalArgumentException
+        ? refused(failure.getCause().getMessage())
+        : CompletableFuture.failedStage(failure);
   }
 
   private static CompletionStage<List<InputPlan>> inputs(
@@ -159,7 +162,7 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
         : CompletableFuture.completedFuture(plan);
   }
 
-  private static CompletionStage<JobPlan> refused(String why) {
+  static CompletionStage<JobPlan> refused(String why) {
     return CompletableFuture.completedFuture(new JobPlan(null, List.of(), false, why));
   }
 }

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobPaths;
-import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.commit.TableWrite;
@@ -13,7 +12,6 @@ import dev.troupe.mapreduce.key.InputDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -57,18 +55,9 @@ final class KeyedPlan {
                             return completedStage(STANDS);
                           }
                           return spec.inputs().isEmpty()
-                              ? refused(JobKey.UNUSED)
+                              ? JobPlan.refused(JobKey.UNUSED)
                               : rest.apply(spec.withParameters(known.parameters()));
                         }))
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof InvalidJobException
-                        || failure.getCause() instanceof IllegalArgumentException
-                    ? refused(failure.getCause().getMessage())
-                    : CompletableFuture.failedStage(failure));
-  }
-
-  private static CompletionStage<JobPlan> refused(String why) {
-    return completedStage(new JobPlan(null, List.of(), false, why));
+        .exceptionallyCompose(JobPlan::refusedIfInvalid);
   }
 }

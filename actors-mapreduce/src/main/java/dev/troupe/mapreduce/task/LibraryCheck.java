@@ -108,7 +108,7 @@ final class LibraryCheck {
     return check(JobClasses.names(job), job.parameters(), defining);
   }
 
-  /** The same for these classes. */
+  /** Checks the named classes instead of those of a job. */
   static Optional<String> check(
       List<String> types, Map<String, String> parameters, JobClassLoader defining) {
     Optional<String> warning = Optional.empty();

@@ -40,7 +40,9 @@ final class UserTrace {
     return fault(thrown, where, source(thrown.getStackTrace()), record);
   }
 
-  /** The same for a pipeline, whose operators lie between its functions, and so fail above them. */
+  /**
+   * The fault of a pipeline. Its trace begins at the user's line, even if an operator has thrown.
+   */
   static Fault ofPipeline(Throwable thrown, String where, long record) {
     Optional<Site> step = Site.blamedFor(thrown);
     Optional<Site> line = step;

@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Constraints;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.FolderColumns;
+import dev.troupe.mapreduce.task.table.Placeholders;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.ArrayList;
@@ -130,13 +131,8 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
         throw misfit("readers differ on partitions by bytes, such as the column " + column.name());
       }
     }
-    boolean mayAdd =
-        keepsRows()
-            && new Parameters(write.parameters())
-                .choice(FitRules.ADD_COLUMNS, "false", "true")
-                .equals("true");
     if (keepsRows()) {
-      FitRules.misfit(table.shape().columns(), run.columns(), mayAdd)
+      FitRules.misfit(table.shape().columns(), run.columns(), write.mayAddColumns())
           .ifPresent(
               why -> {
                 throw misfit(why);
@@ -260,7 +256,13 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
 
   /** Whether only the files change. Streaming readers pass over such a version. */
   private boolean isMerge(TableShape after) {
-    return copiedVersion().equals(Optional.of(table.version())) && after.equals(table.shape());
+    return copiedVersion().equals(Optional.of(table.version()))
+        && asStored(after).equals(asStored(table.shape()));
+  }
+
+  private static TableShape asStored(TableShape shape) {
+    return new TableShape(
+        shape.columns().stream().map(Placeholders::asStrings).toList(), shape.partitionedBy());
   }
 
   private Action provenance(boolean merges, long millis) {

@@ -49,12 +49,6 @@ public final class DeltaCommitter implements TableCommitter {
                             }));
   }
 
-  private CompletionStage<Boolean> isRepeat(JobFiles files, TableWrite write) {
-    return write.key().isEmpty()
-        ? completedFuture(false)
-        : earlier(files, write).thenApply(run -> run.isRepeatedBy(write));
-  }
-
   @Override
   public CompletionStage<EarlierRun> earlier(JobFiles files, TableWrite write) {
     LogFiles log = new LogFiles(LogSource.of(files), write.table());

@@ -46,6 +46,9 @@ final class Schema {
    */
   static final String UNTYPED = "troupe.untypedAfter";
 
+  /** Marks a field that is a {@link Column#placeholder}, or whose elements or values are. */
+  static final String PLACEHOLDER = "troupe.placeholder";
+
   private Schema() {}
 
   static Action parse(String json) {
@@ -59,7 +62,7 @@ final class Schema {
             field ->
                 isUntyped(field)
                     ? Column.of(field.text("name"), Kind.UNKNOWN)
-                    : column(field.text("name"), field, "type"))
+                    : column(field.text("name"), field, "type", isPlaceholder(field)))
         .toList();
   }
 
@@ -67,12 +70,19 @@ final class Schema {
     return field.object("metadata").has(UNTYPED);
   }
 
+  static boolean isPlaceholder(Action field) {
+    return field.object("metadata").has(PLACEHOLDER);
+  }
+
   /** The column whose type is this field of its owner. */
-  private static Column column(String name, Action owner, String field) {
+  private static Column column(String name, Action owner, String field, boolean placeholder) {
+    if (placeholder && "string".equals(owner.fields().get(field))) {
+      return Column.placeholder(name);
+    }
     try {
       return owner.fields().get(field) instanceof String type
           ? scalar(name, type)
-          : nested(name, owner.object(field));
+          : nested(name, owner.object(field), placeholder);
     } catch (BadValue e) {
       throw e.in(name);
     }
@@ -89,15 +99,18 @@ final class Schema {
     return Column.of(name, KINDS.get(type));
   }
 
-  private static Column nested(String name, Action type) {
+  private static Column nested(String name, Action type, boolean placeholder) {
     return switch (type.text("type")) {
       case "struct" -> Column.of(name, Kind.RECORD, columns(type));
-      case "array" -> Column.of(name, Kind.LIST, List.of(column("element", type, "elementType")));
+      case "array" ->
+          Column.of(name, Kind.LIST, List.of(column("element", type, "elementType", placeholder)));
       case "map" ->
           Column.of(
               name,
               Kind.MAP,
-              List.of(column("key", type, "keyType"), column("value", type, "valueType")));
+              List.of(
+                  column("key", type, "keyType", false),
+                  column("value", type, "valueType", placeholder)));
       default -> throw unknown(type.text("type"));
     };
   }
@@ -124,8 +137,19 @@ final class Schema {
   }
 
   private static Action field(Column column) {
+    Column leaf = column;
+    while (leaf.kind() == Kind.LIST || leaf.kind() == Kind.MAP) {
+      leaf = leaf.child(leaf.children().size() - 1);
+    }
     return Action.of(
-        "name", column.name(), "type", type(column), "nullable", true, "metadata", Map.of());
+        "name",
+        column.name(),
+        "type",
+        type(column),
+        "nullable",
+        true,
+        "metadata",
+        leaf.isPlaceholder() ? Map.of(PLACEHOLDER, "true") : Map.of());
   }
 
   /** Times of day and wider decimals than Spark's are stored as text. */

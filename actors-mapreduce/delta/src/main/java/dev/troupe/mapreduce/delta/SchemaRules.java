@@ -45,6 +45,12 @@ final class SchemaRules {
         merged = without(merged, key -> !key.equals("comment")).with(inner, ours);
       }
     }
+    if (!Schema.isPlaceholder(run)) {
+      merged = without(merged, Schema.PLACEHOLDER::equals);
+    } else if (Schema.isUntyped(table)
+        || !merged.fields().get("type").equals(table.fields().get("type"))) {
+      merged = asPlaceholder(merged);
+    }
     return table.has("fields") ? merged.with("fields", fields(table, run, replaces)) : merged;
   }
 
@@ -84,6 +90,11 @@ final class SchemaRules {
     return field.with("metadata", metadata);
   }
 
+  private static Action asPlaceholder(Action field) {
+    return field.with(
+        "metadata", field.object("metadata").with(Schema.PLACEHOLDER, "true").fields());
+  }
+
   /** The schema with ints in place of the bytes and shorts of some columns. */
   static Action widened(Action schema, Predicate<String> columns) {
     return withFields(schema, field -> columns.test(field.text("name")) ? widened(field) : field);
@@ -117,7 +128,7 @@ final class SchemaRules {
                 : field);
   }
 
-  /** Another program's file may have strings in an untyped column, which is then typed for good. */
+  /** Another program's file may store an untyped column as strings, as after a compaction. */
   static Action typedBy(Action schema, Collection<Action> files) {
     return withFields(
         schema,
@@ -129,7 +140,7 @@ final class SchemaRules {
           return files.stream()
                   .anyMatch(
                       file -> timeOf(file) > after && !PART.matcher(file.text("path")).matches())
-              ? without(field, Schema.UNTYPED::equals)
+              ? asPlaceholder(without(field, Schema.UNTYPED::equals))
               : field;
         });
   }

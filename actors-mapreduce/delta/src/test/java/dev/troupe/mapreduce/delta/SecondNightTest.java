@@ -22,6 +22,9 @@ import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.FolderColumns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -203,21 +206,80 @@ class SecondNightTest {
     load(table, ALL);
     String numbered = csv("n,tip;3,9.5");
 
-    assertThatThrownBy(() -> load(numbered, APPEND)).hasMessageContaining("--type tip=decimal");
+    assertThatThrownBy(() -> load(numbered, APPEND))
+        .hasMessageContaining("--type 'tip=decimal(38,18)'");
     load(table, ALL, "output.type.tip=decimal");
     load(numbered, APPEND);
 
     assertThat(rows(table)).contains("{'n':3,'tip':9.5}");
   }
 
+  private static String json(String rows) {
+    return csv(rows.replace('\'', '"'));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"parquet", "delta"})
+  void emptyFieldsTakeOnlyTextUntilTheTableIsRewritten(String format) {
+    kind = format;
+    load(json("{'bill':{'tip':null,'note':null},'codes':[],'more':{}}"));
+    load(json("{'bill':{'note':'x'},'codes':[],'more':{}}"), APPEND);
+    String tip = json("{'bill':{'tip':9,'note':7}}");
+    String rest = json("{'codes':[true],'more':{'n':1}}");
+    assertThatThrownBy(() -> load(tip, APPEND)).hasMessageContaining("--type 'bill.tip=long'");
+    load(table, ALL, "output.type.bill.tip=long");
+    load(tip, APPEND);
+    assertThatThrownBy(() -> load(rest, APPEND)).hasMessageContaining("--type 'codes=boolean'");
+    Map<String, String> rewrite =
+        Logs.parameters(ALL, "output.kind=" + kind, Convert.LIKE + "=" + table);
+    assertThat(await(jobs.run(new Convert(), List.of(table, rest), table, rewrite)).error())
+        .isEmpty();
+    assertThat(rows(table))
+        .containsExactlyInAnyOrder(
+            "{'bill':{'tip':null,'note':null},'codes':[],'more':{'n':null}}",
+            "{'bill':{'tip':null,'note':'x'},'codes':[],'more':{'n':null}}",
+            "{'bill':{'tip':9,'note':'7'},'codes':null,'more':null}",
+            "{'bill':null,'codes':[true],'more':{'n':1}}");
+  }
+
   @Test
-  void anotherWritersStringsGiveAColumnItsType() {
+  void aMergeOfJsonKeepsEachValue() {
+    kind = "json-lines";
+    String[] all = {
+      "{'v':7,'w':{},'app':'a'}",
+      "{'v':'7','w':[1,'x',2.50],'app':'a'}",
+      "{'v':true,'w':{'n':1},'app':'b'}"
+    };
+    load(json(String.join(";", all)), BY_APP);
+    load(table, ALL);
+    assertThat(rows(table)).containsExactlyInAnyOrder(all);
+  }
+
+  @Test
+  void theRowNumbersOfPandasAreNoColumnOfATable() throws IOException {
+    kind = "parquet";
+    byte[] theirs =
+        Files.readAllBytes(
+            Path.of("../formats/src/test/resources/written/index-default-stale.parquet"));
+    await(files.write(table + "/app=a/part.0.parquet", theirs));
+    await(files.write(table + "-in/app=c/part.0.parquet", theirs));
+    load(csv("n,app;1,b"), APPEND);
+    load(table + "-in", APPEND);
+    assertThat(rows(table)).hasSize(5).contains("{'n':1,'app':'b'}", "{'n':9,'app':'c'}");
+  }
+
+  @Test
+  void anotherWritersFileMakesAnEmptyColumnAskForItsType() {
     load(csv("n,tip;1,"));
     byte[] theirs = Logs.parquet(List.of(Column.of("tip", Column.Kind.STRING)), "much");
     await(files.write(table + "/theirs.parquet", theirs));
     String add = Logs.add("theirs.parquet", theirs.length, "").replace("Time\":0", "Time\":1");
     await(files.write(table + "/" + LogSegment.entryPath(1), add.getBytes(UTF_8)));
+    assertThatThrownBy(() -> load(csv("n,tip;2,9"), APPEND))
+        .hasMessageContaining("--type 'tip=long'");
     load(table, ALL);
+    assertThat(entry(2)).contains("OPTIMIZE");
+    load(csv("n,tip;3,8"), APPEND, "output.type.tip=string");
     load(csv("n,tip;2,9"), APPEND);
 
     assertThat(rows(table)).contains("{'n':2,'tip':'9'}", "{'n':null,'tip':'much'}");

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.output;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.task.AlignedOutput;
 import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
@@ -82,7 +83,13 @@ public final class FolderWriter implements RowWriter {
         IntStream.range(0, columns.size())
             .filter(i -> delta || !by.contains(columns.get(i).name()))
             .toArray();
-    codecs = columns.stream().map(PlainCodec::new).toList();
+    // In JSON the values of one column may differ in their types.
+    boolean json = OutputKinds.table(job).orElseThrow() == OutputKind.JSON_LINES;
+    codecs =
+        columns.stream()
+            .map(one -> json ? Column.of(one.name(), Column.Kind.UNKNOWN) : one)
+            .map(PlainCodec::new)
+            .toList();
     Folders.delete(root); // the attempts of a local run share their folder
     Files.createDirectories(root);
     Files.createDirectories(sorting.folder());

@@ -80,6 +80,11 @@ final class ChosenTypes {
             name -> ColumnNames.find(List.of(column), name) == 0 || name.startsWith(column + "."));
   }
 
+  /** Whether the user has named the type of this very column or field. */
+  boolean names(String path) {
+    return named.keySet().stream().anyMatch(name -> ColumnNames.find(List.of(path), name) == 0);
+  }
+
   boolean isString(String column) {
     return named.values().stream()
         .anyMatch(
@@ -133,8 +138,8 @@ final class ChosenTypes {
    * @param whole whether it also gets the other's order, and the columns that it lacks
    */
   static Column like(Column found, Column other, boolean whole) {
-    if (other.isUntyped() && !found.isUntyped()) {
-      return other.isPlaceholder() ? Column.of(found.name(), Kind.STRING) : found;
+    if (other.isUntyped() && found.kind() != Kind.UNKNOWN) {
+      return found;
     } else if (found.kind() != other.kind() || found.children().isEmpty()) {
       return other.with(found.name(), true);
     } else if (found.kind() != Kind.RECORD) {

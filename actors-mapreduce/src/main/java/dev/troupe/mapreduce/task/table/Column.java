@@ -98,13 +98,21 @@ public record Column(
     return new Column(name, Kind.DECIMAL, true, List.of(), precision, scale, null);
   }
 
-  /** A column that has never had a value, and is stored as strings for lack of a type. */
+  /**
+   * A column to which no run has brought a value, and which is stored as strings for lack of a
+   * type.
+   */
   public static Column placeholder(String name) {
     return new Column(name, Kind.STRING, true, List.of(), PLACEHOLDER, 0, null);
   }
 
   public boolean isPlaceholder() {
     return precision == PLACEHOLDER;
+  }
+
+  /** Whether it is a placeholder, or has one at any depth. */
+  public boolean hasPlaceholder() {
+    return isPlaceholder() || children.stream().anyMatch(Column::hasPlaceholder);
   }
 
   /** Whether no value has given it a type. */

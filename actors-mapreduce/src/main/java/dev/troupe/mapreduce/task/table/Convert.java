@@ -58,7 +58,7 @@ public final class Convert implements Chain {
   /** The file whose types the output gets. */
   private static final String MODEL = "job.convert.model";
 
-  /** The output's kind, for the jobs that find its columns. */
+  /** The output's kind, for the jobs that find its columns, and for one that writes JSON. */
   static final String KIND = "job.convert.kind";
 
   /** Counted if the input cannot fill the output's folders. */
@@ -125,6 +125,9 @@ public final class Convert implements Chain {
     }
     takeTypes(chain, kind, like, finding).ifPresent(model -> copying.put(MODEL, model));
     finding.put(KIND, kind.name());
+    if (kind == OutputKind.JSON_LINES) {
+      copying.put(KIND, kind.name());
+    }
     finding.put(
         ConvertRules.FOLDERS, String.join(",", TableParameters.folders(writer(chain, copying))));
     Map.of(
@@ -311,7 +314,9 @@ public final class Convert implements Chain {
                   found,
                   context.file(),
                   source,
-                  odd.found(),
+                  source == Source.JSON && ConvertRules.keepsJson(context.parameters())
+                      ? Map.of()
+                      : odd.found(),
                   odd.longFractions(),
                   List.copyOf(notedFolders),
                   List.copyOf(folderTexts),
@@ -384,6 +389,7 @@ public final class Convert implements Chain {
     private List<Column> columns;
     private List<Conversion.Aim> aims;
     private List<String> untypedFolders;
+    private List<Boolean> keepsJson;
 
     @Override
     public void define(JobBuilder job) {
@@ -401,6 +407,17 @@ public final class Convert implements Chain {
           columns.stream()
               .map(one -> chosen.covers(one.name()) ? Conversion.Aim.CHOSEN : Conversion.Aim.FOUND)
               .toList();
+      List<String> folders =
+          TableParameters.names(context.parameters().get(TableParameters.FOLDERS, ""));
+      keepsJson =
+          columns.stream()
+              .map(Column::name)
+              .map(
+                  name ->
+                      ConvertRules.keepsJson(context.parameters())
+                          && !chosen.covers(name)
+                          && !folders.contains(name))
+              .toList();
     }
 
     @Override
@@ -413,8 +430,10 @@ public final class Convert implements Chain {
         }
         try {
           values[place] =
-              new Conversion(row.sources().get(i), aims.get(place))
-                  .field(row.values()[i], columns.get(place));
+              keepsJson.get(place) && row.sources().get(i).syntax == Rows.Syntax.JSON
+                  ? row.values()[i]
+                  : new Conversion(row.sources().get(i), aims.get(place))
+                      .field(row.values()[i], columns.get(place));
         } catch (BadValue e) {
           throw misfit(e.followedBy(advice(context.parameters(), aims.get(place))), context);
         }

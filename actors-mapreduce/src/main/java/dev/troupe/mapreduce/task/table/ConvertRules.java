@@ -2,10 +2,11 @@ package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,9 +46,10 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
   FoundColumns columns() {
     ChosenTypes chosen = new ChosenTypes(parameters);
     Column own = found.row();
-    own.children().stream()
-        .filter(one -> !chosen.covers(one.name()))
-        .forEach(this::checkPlaceholder);
+    if (!is(REFRESHES)
+        && !(is(REWRITES) && WriteMode.of(parameters.asMap()) == WriteMode.REPLACE_ALL)) {
+      own.children().forEach(column -> checkPlaceholders(column, chosen));
+    }
     boolean whole =
         is(REFRESHES)
             ? othersThanFolders(own).equals(othersThanFolders(model.row()))
@@ -100,6 +102,7 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
   /** For declared types. A wider whole number is taken to fit, since pandas writes no other. */
   private static boolean mayHold(Column type, Column own) {
     if (own.isUntyped()
+        || type.isUntyped()
         || ((own.kind() == Kind.INT || own.kind() == Kind.LONG) && type.kind().isNumber())) {
       return true;
     } else if (own.kind() != type.kind()) {
@@ -123,16 +126,15 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
   }
 
   /** Numbers among strings would sort as text for good. */
-  private void checkPlaceholder(Column own) {
-    if (!is(REFRESHES)
-        && own.kind().isNumber()
-        && ChosenTypes.namesake(model.row(), own.name())
-            .filter(Column::isPlaceholder)
-            .isPresent()) {
-      throw new InvalidJobException(
-          ("the column %s has numbers now, but the table stores it as strings, since it had no value; retype it with"
-                  + " `mr convert --mode replace-all --type %<s=%s TABLE TABLE`, or keep the strings with --type %1$s=string")
-              .formatted(own.name(), own.kind().name().toLowerCase(Locale.ROOT)));
+  private void checkPlaceholders(Column own, ChosenTypes chosen) {
+    Optional<String> misfit =
+        ChosenTypes.namesake(model.row(), own.name())
+            .flatMap(
+                theirs ->
+                    Placeholders.misfit(
+                        own.name(), theirs, TypeInference.settled(own), chosen::names));
+    if (misfit.isPresent()) {
+      throw new InvalidJobException(misfit.get() + ", or keep the strings with --type NAME=string");
     }
   }
 
@@ -163,6 +165,13 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
                 && parameters.get(Convert.KIND, "").equals("CSV")
                 && found.isInferred(name);
     return moved && !namesFormats(parameters) ? Column.of(name, Kind.STRING) : column;
+  }
+
+  /** Whether values of JSON stay as they are, since JSON needs no single type for a column. */
+  static boolean keepsJson(Parameters parameters) {
+    return parameters.get(Convert.KIND, "").equals("JSON_LINES")
+        && parameters.get(Convert.LIKE, "").isEmpty()
+        && !namesFormats(parameters);
   }
 
   /** Whether the user has said how the input spells its numbers or times. */
@@ -199,7 +208,8 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
         anyTyped
             && is(STORES_TYPES)
             && !folders().contains(column.name())
-            && (is(LOGGED) || (is(JOINS) && !is(REFRESHES) && !column.isPlaceholder()));
+            && !column.isPlaceholder()
+            && (is(LOGGED) || (is(JOINS) && !is(REFRESHES)));
     return waits ? Column.of(column.name(), Kind.UNKNOWN) : Column.placeholder(column.name());
   }
 }

@@ -75,18 +75,28 @@ public final class ParquetValues {
     return value;
   }
 
+  /** Throws a {@link BadValue} if the column would round the number, or has too few digits. */
+  public static void checkDecimal(BigDecimal number, Column column) {
+    if (!column.holds(number)) {
+      throw BadValue.of(
+          number,
+          "does not fit decimal(%s, %s); round it, or give the record's component another @Decimal"
+              .formatted(column.precision(), column.scale()));
+    }
+  }
+
   /**
    * Throws a {@link BadValue} as the writer would, for a unit test that lacks the writer's module.
    *
    * @param nanos whether the file holds nanoseconds
    */
   public static void check(Object plain, Column column, boolean nanos) {
-    if (plain instanceof BigDecimal number && !column.holds(number)) {
-      throw BadValue.of(
-              number,
-              "does not fit decimal(%s, %s); round it, or give the record's component another @Decimal"
-                  .formatted(column.precision(), column.scale()))
-          .in(column.name());
+    if (plain instanceof BigDecimal number) {
+      try {
+        checkDecimal(number, column);
+      } catch (BadValue e) {
+        throw e.in(column.name());
+      }
     } else if (!nanos && hasNanoseconds(plain) && !(plain instanceof LocalTime)) {
       throw BadValue.of(plain, NANOSECONDS).in(column.name());
     } else if (plain instanceof List<?> list) {

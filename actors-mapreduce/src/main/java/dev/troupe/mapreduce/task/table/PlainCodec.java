@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
-/** Turns the plain values of a column into bytes and back, for rows that wait on the disk. */
+/**
+ * Turns the plain values of a column into bytes and back, for rows that wait on the disk. A column
+ * of unknown type takes any value, and gives it back only for {@link PlainText#json}.
+ */
 @InternalApi
 public final class PlainCodec {
   private final Column column;
@@ -23,9 +26,9 @@ public final class PlainCodec {
     this.column = column;
     children = column.children().stream().map(PlainCodec::new).toList();
     scalar =
-        column.kind().plain.isInterface() || column.kind() == Column.Kind.UNKNOWN
+        column.kind().plain.isInterface()
             ? null
-            : Codecs.of(column.kind().plain);
+            : Codecs.of(column.kind() == Column.Kind.UNKNOWN ? String.class : column.kind().plain);
   }
 
   public void write(Object value, ByteSink out) {
@@ -41,6 +44,7 @@ public final class PlainCodec {
       }
       case RECORD ->
           children.forEach(field -> field.write(((Map<?, ?>) value).get(field.column.name()), out));
+      case UNKNOWN -> scalar.writePart(PlainText.json(value), out);
       default -> scalar.writePart(value, out);
     }
   }
@@ -53,6 +57,8 @@ public final class PlainCodec {
   public Object read(ByteSource in) {
     if (in.next() == 0) {
       return null;
+    } else if (column.kind() == Column.Kind.UNKNOWN) {
+      return new PlainText.Json((String) scalar.readPart(in));
     } else if (scalar != null) {
       return scalar.readPart(in);
     } else if (column.kind() == Column.Kind.LIST) {

@@ -17,6 +17,9 @@ public final class PlainText {
   /** A number with a larger exponent keeps it in its text. */
   static final int MOST_ZEROS = 400;
 
+  /** A value that is written in JSON already. */
+  record Json(String text) {}
+
   private PlainText() {}
 
   /** Times are as in ISO 8601, bytes in Base64, and lists and maps in JSON. */
@@ -50,6 +53,8 @@ public final class PlainText {
     String comma = "";
     if (value == null || value instanceof Number || value instanceof Boolean) {
       out.append(of(value));
+    } else if (value instanceof Json written) {
+      out.append(written.text());
     } else if (value instanceof Map<?, ?> fields) {
       out.append('{');
       for (Map.Entry<?, ?> field : fields.entrySet()) {

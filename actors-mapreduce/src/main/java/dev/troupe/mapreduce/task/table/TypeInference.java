@@ -148,11 +148,14 @@ public final class TypeInference {
     return number.kind() == Kind.DECIMAL ? number.precision() - number.scale() : DIGITS_OF_LONG;
   }
 
-  /** Makes strings of the columns that never had a value, and of records that never had a field. */
+  /**
+   * Makes placeholders of the columns that never had a value, and of records that never had a
+   * field.
+   */
   static Column settled(Column column) {
     if (column.children().isEmpty()) {
       return column.kind() == Kind.UNKNOWN || column.kind() == Kind.RECORD
-          ? Column.of(column.name(), Kind.STRING)
+          ? Column.placeholder(column.name())
           : column;
     }
     return Column.of(

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -20,7 +21,8 @@ public final class DeclaredColumns {
 
   /** Empty if the stored columns say it all. */
   public static Optional<String> note(List<Column> stored, List<Column> declared) {
-    return stored.size() == declared.size() && declared.stream().noneMatch(Column::isUntyped)
+    return stored.size() == declared.size()
+            && declared.stream().noneMatch(one -> one.isUntyped() || one.hasPlaceholder())
         ? Optional.empty()
         : Optional.of(ColumnLists.text(declared));
   }
@@ -30,7 +32,21 @@ public final class DeclaredColumns {
     Map<String, Column> own = new HashMap<>();
     stored.forEach(column -> own.put(column.name(), column));
     return ColumnLists.parse(note).stream()
-        .map(noted -> noted.isUntyped() ? noted : own.getOrDefault(noted.name(), noted))
+        .map(noted -> withPlaceholders(own.getOrDefault(noted.name(), noted), noted))
         .toList();
+  }
+
+  private static Column withPlaceholders(Column stored, Column noted) {
+    if (noted.isUntyped()) {
+      return noted.with(stored.name(), true);
+    }
+    return !noted.hasPlaceholder()
+        ? stored
+        : Column.of(
+            stored.name(),
+            stored.kind(),
+            IntStream.range(0, stored.children().size())
+                .mapToObj(i -> withPlaceholders(stored.child(i), noted.child(i)))
+                .toList());
   }
 }

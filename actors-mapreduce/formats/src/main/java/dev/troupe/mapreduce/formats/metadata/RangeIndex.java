@@ -41,6 +41,11 @@ public record RangeIndex(String name, boolean named, long start, long step, long
     return !named && start == 0 && step == 1;
   }
 
+  /** Whether a job that reads all columns of a file with so many rows gets it. */
+  public boolean isData(long rows) {
+    return named || (!isDefault() && length == rows);
+  }
+
   /** The metadata stays as it is when a table is filtered, appended to or cut into files. */
   public BadValue misfit(long rows) {
     return new BadValue(

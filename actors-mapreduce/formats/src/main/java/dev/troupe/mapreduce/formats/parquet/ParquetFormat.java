@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.formats.metadata.DeclaredColumns;
 import dev.troupe.mapreduce.formats.metadata.Meaning;
+import dev.troupe.mapreduce.formats.metadata.RangeIndex;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
@@ -78,11 +79,16 @@ public final class ParquetFormat implements BinaryFormat {
     for (SchemaNode node : footer.schema().children()) {
       columns.add(Assembly.describe(node, meaning.part(node.name())));
     }
-    footer
-        .metadata()
-        .rangeIndex(ColumnNames.of(columns))
-        .ifPresent(index -> columns.add(Column.of(index.name(), Column.Kind.LONG)));
-    return new Outline(columns, footer.rows() > 0, footer.metadata().declared(columns));
+    List<Column> declared = new ArrayList<>(footer.metadata().declared(columns));
+    RangeIndex index = footer.metadata().rangeIndex(ColumnNames.of(columns)).orElse(null);
+    if (index != null) {
+      Column numbers = Column.of(index.name(), Column.Kind.LONG);
+      columns.add(numbers);
+      if (index.isData(footer.rows())) {
+        declared.add(numbers);
+      }
+    }
+    return new Outline(columns, footer.rows() > 0, declared);
   }
 
   @Override

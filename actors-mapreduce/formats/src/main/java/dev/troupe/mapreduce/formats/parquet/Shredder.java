@@ -173,15 +173,7 @@ final class Shredder {
   }
 
   private BigDecimal unscaled(BigDecimal value) {
-    int scale = column.scale();
-    if ((value.signum() != 0
-            && (long) value.precision() - value.scale() > column.precision() - scale)
-        || (value.scale() > scale && value.stripTrailingZeros().scale() > scale)) {
-      throw BadValue.of(
-          value,
-          "does not fit decimal(%s, %s); round it, or give the record's component another @Decimal"
-              .formatted(column.precision(), scale));
-    }
-    return value.setScale(scale).scaleByPowerOfTen(scale);
+    ParquetValues.checkDecimal(value, column);
+    return value.setScale(column.scale()).scaleByPowerOfTen(column.scale());
   }
 }

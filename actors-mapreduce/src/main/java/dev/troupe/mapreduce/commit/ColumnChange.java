@@ -1,0 +1,62 @@
+package dev.troupe.mapreduce.commit;
+
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnNames;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A column, or a field within one, in which a run differs from its table.
+ *
+ * @param before null if the table lacks it
+ * @param after null if the run lacks it
+ */
+record ColumnChange(String path, Column before, Column after) {
+
+  /** A column whose type is unknown differs from no other. */
+  static List<ColumnChange> between(List<Column> table, List<Column> run) {
+    List<ColumnChange> changes = new ArrayList<>();
+    compare("", table, run, changes);
+    return changes;
+  }
+
+  private static void compare(
+      String outer, List<Column> table, List<Column> run, List<ColumnChange> changes) {
+    List<String> names = ColumnNames.of(run);
+    for (Column column : table) {
+      int index = names.indexOf(column.name());
+      if (index < 0) {
+        changes.add(new ColumnChange(outer + column.name(), column, null));
+      } else {
+        compare(outer + column.name(), column, run.get(index), changes);
+      }
+    }
+    List<String> known = ColumnNames.of(table);
+    run.stream()
+        .filter(column -> !known.contains(column.name()))
+        .forEach(column -> changes.add(new ColumnChange(outer + column.name(), null, column)));
+  }
+
+  private static void compare(
+      String path, Column before, Column after, List<ColumnChange> changes) {
+    if (before.kind() == Column.Kind.UNKNOWN || after.kind() == Column.Kind.UNKNOWN) {
+      return;
+    } else if (!type(before).equals(type(after))) {
+      changes.add(new ColumnChange(path, before, after));
+    } else if (before.kind() == Column.Kind.RECORD) {
+      compare(path + ".", before.children(), after.children(), changes);
+    } else {
+      for (int i = 0; i < before.children().size(); i++) {
+        compare(path + "[]", before.child(i), after.child(i), changes);
+      }
+    }
+  }
+
+  static String type(Column column) {
+    return switch (column.kind()) {
+      case DECIMAL -> "decimal(" + column.precision() + "," + column.scale() + ")";
+      case RECORD -> "a record";
+      default -> column.kind().plain.getSimpleName();
+    };
+  }
+}
