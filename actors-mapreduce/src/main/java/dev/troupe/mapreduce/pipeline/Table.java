@@ -40,7 +40,7 @@ public final class Table<T> {
     this.broadcast = broadcast;
   }
 
-  /** The same rows, for a broadcast. */
+  /** Marks a copy of the table for a broadcast. */
   private Table(Table<T> small) {
     node = small.node;
     broadcast = true;

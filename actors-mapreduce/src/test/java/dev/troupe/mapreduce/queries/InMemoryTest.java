@@ -74,7 +74,7 @@ class InMemoryTest {
   void anInputHasSeveralTasksWithFunctionsOfTheirOwn() {
     AtomicLong id = new AtomicLong();
     Pipeline numbers = in -> in.lines().map(line -> id.incrementAndGet()).write(TEXT);
-    assertThat(InMemory.run(numbers, Collections.nCopies(5, "")))
+    assertThat(InMemory.run(numbers, Map.of("job.task-state", "true"), Collections.nCopies(5, "")))
         .containsExactly(1L, 2L, 1L, 2L, 1L);
   }
 

@@ -3,18 +3,17 @@ package dev.troupe.mapreduce.pipeline.plan;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.pipeline.type.FunctionStream;
+import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.filter.RowFilter;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.ObjectInputStream;
-import java.io.ObjectStreamClass;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The stages of a pipeline, in the order in which they run. The last one writes the result. */
@@ -55,26 +54,14 @@ public record Plan(String name, List<Stage> stages) implements Serializable {
     }
   }
 
-  /** Reads a plan whose functions are classes of this loader. Only a job's own task may do that. */
-  public static Plan of(byte[] bytes, ClassLoader loader) {
-    ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
-    try (ObjectInputStream in =
-        new ObjectInputStream(rest) {
-          @Override
-          protected Class<?> resolveClass(ObjectStreamClass type)
-              throws IOException, ClassNotFoundException {
-            try {
-              return Class.forName(type.getName(), false, loader);
-            } catch (ClassNotFoundException notTheJobs) {
-              return super.resolveClass(type);
-            }
-          }
-        }) {
-      Plan plan = (Plan) in.readObject();
-      while (rest.available() > 0) {
-        in.readObject(); // sets a field of the pipeline
-      }
-      return plan;
+  /**
+   * Reads a plan whose functions are classes of this loader. Only a job's own task may do that.
+   *
+   * @param wrapper gives the function that the plan calls for each of the user's
+   */
+  public static Plan of(byte[] bytes, ClassLoader loader, UnaryOperator<UserFunction> wrapper) {
+    try {
+      return (Plan) FunctionStream.read(bytes, loader, wrapper);
     } catch (IOException | ClassNotFoundException e) {
       throw new InvalidJobException(
           "the pipeline's plan cannot be read, so this worker has other classes than the submitter: "

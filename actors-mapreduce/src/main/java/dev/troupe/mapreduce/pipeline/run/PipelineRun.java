@@ -72,7 +72,12 @@ public final class PipelineRun {
     String path = chain.save(bytes);
     // All stages see the values that the first driver has captured, such as the time of day.
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    Plan first = chain.backend().writtenEarlier(path).map(it -> Plan.of(it, loader)).orElse(plan);
+    Plan first =
+        chain
+            .backend()
+            .writtenEarlier(path)
+            .map(it -> Plan.of(it, loader, same -> same))
+            .orElse(plan);
     PipelineRun run = new PipelineRun(first, chain);
     // Nobody may watch a run in the background begin, so its summary has them too.
     warnings.stream()

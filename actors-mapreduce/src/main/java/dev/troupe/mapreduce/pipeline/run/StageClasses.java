@@ -55,7 +55,7 @@ public final class StageClasses {
     try {
       Path plan = SideFiles.find(new Parameters(job.parameters()), StageJob.PLAN_FILE);
       ClassLoader loader = Thread.currentThread().getContextClassLoader();
-      return Optional.of(Plan.of(Files.readAllBytes(plan), loader).result().site());
+      return Optional.of(Plan.of(Files.readAllBytes(plan), loader, same -> same).result().site());
     } catch (IOException | RuntimeException mustNotHideTheFault) {
       return Optional.empty();
     }

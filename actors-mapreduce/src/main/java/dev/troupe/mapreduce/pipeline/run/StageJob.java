@@ -63,6 +63,9 @@ public record StageJob(
   static final String INPUT_ROW = "job.stage.input-row";
   static final String OUTPUT_ROW = "job.stage.output-row";
 
+  /** Set if a sample of the keys divides the rows among several reduce tasks. */
+  static final String RANGES = "job.stage.ranges";
+
   private static final String REDUCERS = "job.reducers";
   private static final int USUAL_REDUCERS = 4;
   private static final int MOST_REDUCERS = 10_000;
@@ -93,6 +96,7 @@ public record StageJob(
       JobSpec spec =
           JobBuilder.describe(writer, List.of("/in"), "/out", parameters.asMap(), Optional.empty());
       Inputs.check(spec);
+      var unused = PurityCheck.isWaived(parameters);
       return TableWrite.withColumns(
           spec,
           OutputKinds.table(spec)
@@ -122,6 +126,9 @@ public record StageJob(
     }
     if (partitioning() == Shuffle.Partitioning.SINGLE) {
       all.put(REDUCERS, "1");
+    } else if (partitioning() == Shuffle.Partitioning.RANGE
+        && given.get(REDUCERS, USUAL_REDUCERS) > 1) {
+      all.put(RANGES, "true");
     }
     return all;
   }

@@ -47,8 +47,16 @@ record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsVal
 
   /** Reads the task's stage. Each task gets functions of its own, as they may hold state. */
   Stage stage(ClassLoader loader) {
+    // A hash gives each reduce task the same rows in every runner, but splits and ranges do not.
+    boolean checks =
+        (scratch == null || parameters().asMap().containsKey(StageJob.RANGES))
+            && !PurityCheck.isWaived(parameters());
     try {
-      Plan plan = Plan.of(Files.readAllBytes(context.sideFile(StageJob.PLAN_FILE)), loader);
+      Plan plan =
+          Plan.of(
+              Files.readAllBytes(context.sideFile(StageJob.PLAN_FILE)),
+              loader,
+              function -> checks ? PurityCheck.around(function, loader) : function);
       return plan.stages().get((int) parameters().get(PipelineStage.NUMBER, 0) - 1);
     } catch (IOException e) {
       throw FaultException.disk(e);

@@ -1,9 +1,12 @@
 package dev.troupe.mapreduce.pipeline.type;
 
 import dev.troupe.mapreduce.pipeline.Pipeline;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.io.ObjectStreamClass;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.lang.reflect.Field;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 import org.objenesis.ObjenesisStd;
 
@@ -78,6 +82,39 @@ public final class FunctionStream extends ObjectOutputStream {
       }
     }
     return leftOut;
+  }
+
+  /** Reads the bytes of {@link #write}, and passes each function in them through the wrapper. */
+  public static Object read(byte[] bytes, ClassLoader loader, UnaryOperator<UserFunction> wrapper)
+      throws IOException, ClassNotFoundException {
+    ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
+    try (ObjectInputStream in =
+        new ObjectInputStream(rest) {
+          {
+            enableResolveObject(true);
+          }
+
+          @Override
+          protected Object resolveObject(Object object) {
+            return object instanceof UserFunction function ? wrapper.apply(function) : object;
+          }
+
+          @Override
+          protected Class<?> resolveClass(ObjectStreamClass type)
+              throws IOException, ClassNotFoundException {
+            try {
+              return Class.forName(type.getName(), false, loader);
+            } catch (ClassNotFoundException notTheJobs) {
+              return super.resolveClass(type);
+            }
+          }
+        }) {
+      Object root = in.readObject();
+      while (rest.available() > 0) {
+        in.readObject(); // sets a field of the pipeline
+      }
+      return root;
+    }
   }
 
   private void writeFieldsOf(Object pipeline, List<Field> leftOut) throws IOException {

@@ -4,14 +4,18 @@ import dev.troupe.mapreduce.task.type.TypeArguments;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.io.Serializable;
+import java.lang.constant.Constable;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
+import java.math.BigDecimal;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -120,6 +124,19 @@ public record UserFunction(Object code, RowType result, String component, Site s
     return code instanceof MethodReference reference
         ? Optional.of(reference.target())
         : Optional.ofNullable(lambdaOf(code)).map(Target::of);
+  }
+
+  /** False for a lambda that has captured only values that cannot change. */
+  public boolean mayHoldState() {
+    SerializedLambda lambda = lambdaOf(code);
+    return lambda == null
+        || IntStream.range(0, lambda.getCapturedArgCount())
+            .mapToObj(lambda::getCapturedArg)
+            .anyMatch(
+                value ->
+                    !(value instanceof Constable
+                        || value instanceof Temporal
+                        || value instanceof BigDecimal));
   }
 
   /** The code, in the interface that the API has taken it as. */
