@@ -243,6 +243,16 @@ class SecondNightTest {
   }
 
   @Test
+  void aRollbackOfCsvKeepsEachSpelling() {
+    kind = "csv";
+    load(csv("v,w;1,TRUE;1.10,true"), "output.type.v=string", "output.type.w=string");
+    await(gfs.snapshot(table, table + "-v0"));
+    load(table + "-v0", ALL);
+    assertThat(read(await(files.inputs(List.of(table))).get(0).path()))
+        .isEqualTo("v,w\n1,TRUE\n1.10,true\n");
+  }
+
+  @Test
   void aMergeOfJsonKeepsEachValue() {
     kind = "json-lines";
     String[] all = {

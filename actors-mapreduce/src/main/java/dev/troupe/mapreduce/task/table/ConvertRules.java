@@ -161,7 +161,7 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
                 && found.isFolderText(name)
                 && !isTypedByModel(name)
                 && (is(REWRITES) || !is(JOINS))
-            : is(REWRITES)
+            : (is(REWRITES) || (is(JOINS) && !is(Convert.LIKE) && found.isCsvOfJobs()))
                 && parameters.get(Convert.KIND, "").equals("CSV")
                 && found.isInferred(name);
     return moved && !namesFormats(parameters) ? Column.of(name, Kind.STRING) : column;

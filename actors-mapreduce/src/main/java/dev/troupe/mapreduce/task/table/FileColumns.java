@@ -75,6 +75,10 @@ record FileColumns(
     return list.isNull() ? List.of() : list.asList().stream().map(JsonValue::asString).toList();
   }
 
+  boolean isOfJob() {
+    return path.matches("(?s).*/part-[mr]-[^/]*");
+  }
+
   /** Those that do not stand in the names of its folders. */
   List<Column> own() {
     Set<String> ofFolders = FolderColumns.of(path).keySet();

@@ -21,7 +21,7 @@ final class FolderTexts {
 
   void add(FileColumns file) {
     // Jobs write a number in its shortest form.
-    boolean ofJob = file.path().matches("(?s).*/part-[mr]-[^/]*");
+    boolean ofJob = file.isOfJob();
     FolderColumns.of(file.path())
         .forEach(
             (column, text) -> {

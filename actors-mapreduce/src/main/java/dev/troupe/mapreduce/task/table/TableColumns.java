@@ -28,6 +28,7 @@ final class TableColumns {
   private final Set<String> misfits = new HashSet<>();
   private final Set<String> notedFolders = new HashSet<>();
   private final FolderTexts folders = new FolderTexts();
+  private boolean onlyOfJobs = true;
   private Column ofRows = TypeInference.NO_COLUMNS;
   private Column ofHeaders = TypeInference.NO_COLUMNS;
 
@@ -47,6 +48,7 @@ final class TableColumns {
     misfits.addAll(file.misfits());
     notedFolders.addAll(file.notedFolders());
     folders.add(file);
+    onlyOfJobs &= file.isOfJob() && file.source() == Source.CSV;
     file.odd().forEach(odd::putIfAbsent);
     ofRows = TypeInference.merge(ofRows, file.row());
     if (!file.path().isEmpty() && !file.own().isEmpty()) {
@@ -93,6 +95,11 @@ final class TableColumns {
   /** Whether it stands only in the names of folders, and no file notes its type. */
   boolean isFolderText(String column) {
     return folders.has(column) && !isNoted(column);
+  }
+
+  /** Whether all files are CSV that jobs have written, as in a snapshot of a table. */
+  boolean isCsvOfJobs() {
+    return onlyOfJobs;
   }
 
   boolean isNoted(String folderColumn) {
