@@ -3,10 +3,12 @@ package dev.troupe.mapreduce;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.scratch.RoomWatch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,6 +94,18 @@ class NoRoomTest {
     jobs.world.sim.node("n1").restart();
     assertThat(run("next").phase()).isEqualTo(JobPhase.DONE);
     assertThat(jobs.awaitEnd("job", Duration.ZERO).phase()).isEqualTo(JobPhase.FAILED);
+  }
+
+  @Test
+  void aChainThatNoWorkerHasRoomToDriveFails() {
+    jobs.world.sim.runFor(Duration.ofSeconds(2));
+    tell(new RoomWatch.Full("the disk is full"), "n1", "n2", "n3");
+    jobs.world.sim.runFor(Duration.ofSeconds(2));
+    var spec = OneOwner.spec("/text", "/chain").withParameters(Map.of(ChainJob.CLASS, "Copies"));
+    String chain = jobs.ask(client -> client.submit("chain-0123456789abcdef", spec)).job();
+
+    assertThat(jobs.awaitEnd(chain, LIMIT).error())
+        .contains("no room on any worker", "the disk is full");
   }
 
   private void tell(RoomWatch.News news, String... nodes) {

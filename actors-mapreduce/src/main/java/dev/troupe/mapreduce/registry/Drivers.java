@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
 /**
@@ -39,6 +40,7 @@ final class Drivers {
     int steps;
     int crashes;
     int losses;
+    OptionalLong withoutRoomSince = OptionalLong.empty();
   }
 
   private final NodeClock clock;
@@ -67,6 +69,7 @@ final class Drivers {
     watch.heardNanos = watch.begunNanos;
     watch.heard = false;
     watch.gone = false;
+    watch.withoutRoomSince = OptionalLong.empty();
     return watch;
   }
 
@@ -100,7 +103,24 @@ final class Drivers {
     String why = watch.gone ? watch.why : "no answer from " + chain.driver().node();
     return watch.losses >= MOST_LOSSES
         ? Optional.of("the chain has lost its driver %s times: %s".formatted(watch.losses, why))
-        : Optional.empty();
+        : checkRoom(chain, watch);
+  }
+
+  /** A chain fails as a job does once all disks have been full for long, unless it commits. */
+  private Optional<String> checkRoom(RegisteredChain chain, Watch watch) {
+    List<WorkerReport> able =
+        present().stream().filter(worker -> worker.takesOwnerOf(chain.id())).toList();
+    if (chain.commits() || able.isEmpty() || able.stream().anyMatch(one -> one.full().isEmpty())) {
+      watch.withoutRoomSince = OptionalLong.empty();
+      return Optional.empty();
+    }
+    long now = clock.monotonicNanos();
+    watch.withoutRoomSince = OptionalLong.of(watch.withoutRoomSince.orElse(now));
+    return now - watch.withoutRoomSince.getAsLong() < settings.workerTimeout().toNanos()
+        ? Optional.empty()
+        : Optional.of(
+            "no room on any worker, such as %s: %s"
+                .formatted(able.get(0).worker().node(), able.get(0).full()));
   }
 
   void replaced(RegisteredChain chain) {
