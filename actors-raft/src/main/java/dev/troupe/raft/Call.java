@@ -128,6 +128,16 @@ public abstract class Call {
   }
 
   /**
+   * True if its payload may exceed {@code max-command-bytes}. It then goes through the log in
+   * parts, even as a query. Members of format 5 cannot read those, so all must be known to be
+   * newer.
+   */
+  @InternalApi
+  public boolean mayBeLarge() {
+    return false;
+  }
+
+  /**
    * What is to be done when it has ended, on the same thread soon after {@link #onReply} or {@link
    * #onFailure}: once for all calls that end together and return equal objects, so that who waits
    * for many is woken once. Must be quick and must not block. By default null: nothing.

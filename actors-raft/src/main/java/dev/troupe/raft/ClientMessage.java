@@ -50,7 +50,9 @@ sealed interface ClientMessage extends KryoMessage {
     SESSION_EXPIRED,
     NO_SUCH_SESSION,
     REPLY_FORGOTTEN,
-    OVERTAKEN
+    OVERTAKEN,
+    /** A large command is not executed, because its session has dropped a part of it. */
+    PARTS_LOST
   }
 
   /** One command's outcome; the bytes are its reply, empty but for {@link Outcome#REPLY}. */

@@ -40,7 +40,11 @@ record Entry(
      */
     TICK,
     /** Who is in the group from here on (§6). */
-    CONFIGURATION
+    CONFIGURATION,
+    /** A part of a large command, which its session keeps. */
+    PART,
+    /** A command for the state machine, of which the entry has only the {@link CommandParts}. */
+    OF_PARTS
   }
 
   /** Rough cost of an entry beside its command, in memory and on the wire, in bytes. */

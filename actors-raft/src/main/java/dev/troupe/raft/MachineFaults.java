@@ -53,4 +53,22 @@ final class MachineFaults {
       throw ofTheJvm;
     }
   }
+
+  /** Runs a task on behalf of an actor, which then calls {@link #rethrow}. Null if it succeeds. */
+  static Throwable thrownBy(Runnable task) {
+    try {
+      task.run();
+      return null;
+    } catch (Throwable e) {
+      return e;
+    }
+  }
+
+  static void rethrow(Throwable thrown) {
+    if (thrown instanceof Error error) {
+      throw error;
+    } else if (thrown != null) {
+      throw thrown instanceof RuntimeException own ? own : new IllegalStateException(thrown);
+    }
+  }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.raft;
 
+import java.util.Arrays;
+
 /** A command that a client has taken and not yet answered. */
 final class Pending {
 
@@ -8,12 +10,23 @@ final class Pending {
   private final long id;
   private final Call call;
   private final long deadline;
+  private final long firstId;
+  private final int from;
+  private final int to;
   private long firstEpoch = NEVER;
   private long lastEpoch = NEVER;
   private long lastFrame;
   private long sentAt;
 
   Pending(long id, Call call, long deadline) {
+    this(id, call, deadline, id, 0, call.payload().length);
+  }
+
+  /** A part of a large command; the last one has no bytes, and stands for the whole. */
+  Pending(long id, Call call, long deadline, long firstId, int from, int to) {
+    this.firstId = firstId;
+    this.from = from;
+    this.to = to;
     this.id = id;
     this.call = call;
     this.deadline = deadline;
@@ -31,8 +44,40 @@ final class Pending {
     return deadline;
   }
 
+  /** The number of its command's first part, or else its own. */
+  long firstId() {
+    return firstId;
+  }
+
+  /** True if a later one has the outcome of its call. */
+  boolean isPart() {
+    return to > from && to - from < call.payload().length;
+  }
+
+  /** A client numbers parts in its own session, whatever the call's is. */
+  boolean isInOwnSession() {
+    return isPart() || call.session() == Call.NO_SESSION;
+  }
+
+  Entry.Kind kind() {
+    if (isPart()) {
+      return Entry.Kind.PART;
+    } else if (firstId < id) {
+      return Entry.Kind.OF_PARTS;
+    }
+    return call.kind() == Call.Kind.OPEN_SESSION ? Entry.Kind.OPEN_SESSION : Entry.Kind.COMMAND;
+  }
+
+  byte[] payload(long ownSession) {
+    return switch (kind()) {
+      case PART -> Arrays.copyOfRange(call.payload(), from, to);
+      case OF_PARTS -> new CommandParts(ownSession, firstId, id).toBytes();
+      default -> call.payload();
+    };
+  }
+
   int bytes() {
-    return Entry.OVERHEAD + call.payload().length;
+    return Entry.OVERHEAD + to - from;
   }
 
   void sentIn(long epoch, long frame, long now) {

@@ -24,10 +24,28 @@ final class PendingWindow {
   }
 
   void add(Call call, long deadline) {
+    add(new Pending(end, call, deadline));
+  }
+
+  void addInParts(Call call, long deadline, int partBytes) {
+    long firstPart = end;
+    int size = call.payload().length;
+    for (int from = 0; from < size; from += partBytes) {
+      add(new Pending(end, call, deadline, firstPart, from, Math.min(size, from + partBytes)));
+    }
+    add(new Pending(end, call, deadline, firstPart, size, size));
+  }
+
+  /** The session may forget all up to here: a part is needed until its command is answered. */
+  long acknowledged() {
+    return (isEmpty() ? first : get(first).firstId()) - 1;
+  }
+
+  private void add(Pending next) {
     if (end - first == ring.length) {
       grow();
     }
-    ring[slot(end)] = new Pending(end, call, deadline);
+    ring[slot(end)] = next;
     end++;
   }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.slf4j.Logger;
 
 /**
  * The part of {@link RaftApplier} that answers confirmed queries: at once, on another thread if
@@ -24,6 +25,7 @@ final class QueryRunner {
 
   private final ActorContext<RaftApplier.Command> context;
   private final RaftSetup setup;
+  private final Logger log; // the context has it only for the actor's own thread
   private final Parent member;
   private final StateMachine machine;
   private final Prefetch prefetch;
@@ -31,6 +33,7 @@ final class QueryRunner {
   private final Queue<Asked> slow = new ArrayDeque<>();
   private final Queue<Asked> awaitingEntries = new ArrayDeque<>();
   private boolean slowUnderWay;
+  private boolean holdsLongOne;
   private long lookedAtHeld;
   private long appliedIndex;
   private long appliedTime;
@@ -44,6 +47,7 @@ final class QueryRunner {
       Prefetch prefetch,
       Executor blocking) {
     this.context = context;
+    this.log = context.getLog();
     this.setup = setup;
     this.member = member;
     this.machine = machine;
@@ -77,7 +81,13 @@ final class QueryRunner {
     answerWaiting();
   }
 
+  /** True if a query that {@linkplain StateMachine#mayTakeLong may take long} waits for entries. */
+  boolean holdsLongOne() {
+    return holdsLongOne;
+  }
+
   private void answerWaiting() {
+    holdsLongOne = false;
     int answered = 0;
     for (int left = awaitingEntries.size(); left > 0; left--) {
       Asked next = awaitingEntries.remove();
@@ -97,6 +107,7 @@ final class QueryRunner {
     try {
       boolean due = nextDeadline <= time && machine.awaitsExpiry(query, time);
       if (due || machine.isSlow(query)) {
+        holdsLongOne |= due && machine.mayTakeLong(query);
         return waitIn(due ? awaitingEntries : slow, new Asked(read, place, time), replies);
       }
       long now = Math.max(time, appliedTime);
@@ -128,7 +139,7 @@ final class QueryRunner {
   private void failed(ClientMessage.Read read, int place, Throwable failure) {
     MachineFaults.requireOwn(failure);
     MachineFaults.requireWorkingDisk(setup, failure);
-    context.getLog().error("a query of {} bytes failed", read.queries().get(place).length, failure);
+    log.error("a query of {} bytes failed", read.queries().get(place).length, failure);
     setup
         .network()
         .toClient(

@@ -6,14 +6,18 @@ import dev.troupe.raft.Proposals.Waiter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Iterator;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
@@ -22,7 +26,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.javadsl.StashBuffer;
+import org.slf4j.Logger;
 
 /**
  * A member's child that owns the state machine and the client sessions: applies what is committed,
@@ -96,6 +100,9 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     INSTANCE
   }
 
+  /** Told to itself: another thread has done its work with the machine, or has thrown. */
+  private record Returned(Throwable failure) implements Command {}
+
   private record Receiver(String client, long incarnation) {}
 
   private final RaftSetup setup;
@@ -107,7 +114,13 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private final StateRestorer restorer;
   private final Executor blocking;
   private final Executor diskJobs;
-  private final StashBuffer<Command> later;
+  private final Executor longWork;
+  private final Logger log;
+
+  /** No more than the mailbox would hold: the member has bounds for both. */
+  private final Queue<Command> later = new ArrayDeque<>();
+
+  private final Receive<Command> ready = createReceive();
   private final QueryRunner queries;
   private final TimeSlice slice;
   private final Optional<Speculator> speculator;
@@ -115,11 +128,18 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private long restoredIndex;
   private long appliedTerm;
   private long appliedTime;
+  private Entry lastEntry;
 
-  private RaftApplier(
-      ActorContext<Command> context, StashBuffer<Command> later, RaftSetup setup, Parent member) {
+  private RaftApplier(ActorContext<Command> context, RaftSetup setup, Parent member) {
     super(context);
-    this.later = later;
+    this.log = context.getLog();
+    this.longWork =
+        setup.quickMachine()
+            ? context
+                .getSystem()
+                .dispatchers()
+                .lookup(DispatcherSelector.fromConfig(RaftSetup.APPLY_DISPATCHER))
+            : null;
     this.setup = setup;
     this.member = member;
     this.slice = new TimeSlice(setup.clock());
@@ -141,11 +161,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   }
 
   static Behavior<Command> create(RaftSetup setup, Parent member) {
-    Behavior<Command> applier =
-        Behaviors.withStash(
-            Integer
-                .MAX_VALUE, // no more than the mailbox would hold: the member has bounds for both
-            stash -> Behaviors.setup(context -> new RaftApplier(context, stash, setup, member)));
+    Behavior<Command> applier = Behaviors.setup(context -> new RaftApplier(context, setup, member));
     return setup.observer().breaksDisks()
         ? Behaviors.supervise(applier)
             .onFailure(
@@ -193,63 +209,114 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     if (speculator.isPresent() && speculator.get().hasDiverged()) {
       return this;
     }
-    if (batch.firstIndex() != appliedIndex + 1) {
-      throw new IllegalStateException(
-          "entry " + batch.firstIndex() + " cannot follow " + appliedIndex);
-    }
+    ApplyQueue entries = new ApplyQueue(prefetch, appliedIndex);
+    entries.add(batch);
     onDisk.ifPresent(Checkpoints::ensureOpen);
-    return applyAll(prefetch.ahead(batch.entries()), batch.waiters(), 0);
+    return applyAll(entries);
   }
 
-  private Behavior<Command> applyAll(Iterator<Entry> entries, List<Waiter> waiters, int answered) {
-    Map<Receiver, ReplySender> senders = new LinkedHashMap<>();
-    int waiting = answered;
-    Entry last = null;
-    boolean pauses = false;
-    slice.resume();
+  private Behavior<Command> applyAll(ApplyQueue entries) {
+    if (entries.peek() == null) {
+      return this;
+    } else if (mayTakeLong(entries.peek())) {
+      return applyElsewhere(entries);
+    }
     speculator.ifPresent(Speculator::beginWork);
-    while (!pauses && entries.hasNext()) {
-      Entry entry = entries.next();
-      last = entry;
-      SessionTable.Result result;
-      try {
-        result = applyOrStop(appliedIndex + 1, entry);
-      } catch (SpeculativeMachine.Diverged e) {
-        speculator.orElseThrow().diverge(appliedIndex + 1, e);
-        return this;
-      }
+    boolean pauses;
+    try {
+      pauses = applySlice(entries, this::mayTakeLong);
+    } catch (SpeculativeMachine.Diverged e) {
+      speculator.orElseThrow().diverge(appliedIndex + 1, e);
+      return this;
+    }
+    afterSlice();
+    return pauses ? pause(entries) : applyAll(entries);
+  }
+
+  private boolean mayTakeLong(Entry entry) {
+    return setup.quickMachine()
+        && (entry.kind() == Entry.Kind.OF_PARTS
+            || queries.holdsLongOne()
+            || (entry.kind() == Entry.Kind.COMMAND && machine.mayTakeLong(entry.command())));
+  }
+
+  /** The batches that wait go along, since each change of threads takes time. */
+  private Behavior<Command> applyElsewhere(ApplyQueue entries) {
+    while (later.peek() instanceof Apply) {
+      entries.add((Apply) later.remove());
+    }
+    return elsewhere(
+        () -> {
+          applySlice(entries, entry -> false);
+          afterSlice();
+        },
+        () -> applyAll(entries));
+  }
+
+  /** Applies at least one entry, and answers. True if it stops because its time is used up. */
+  private boolean applySlice(ApplyQueue entries, Predicate<Entry> stopsBefore) {
+    Map<Receiver, ReplySender> senders = new LinkedHashMap<>();
+    boolean pauses;
+    slice.resume();
+    do {
+      Entry entry = entries.peek();
+      lastEntry = entry;
+      SessionTable.Result result = applyOrStop(appliedIndex + 1, entry);
       appliedIndex++;
       appliedTerm = entry.term();
       pauses = setup.quickMachine() && slice.isUsedUp();
-      if (waiting < waiters.size() && waiters.get(waiting).index() == appliedIndex) {
-        Waiter waiter = waiters.get(waiting++);
+      Waiter waiter = entries.remove(appliedIndex);
+      if (waiter != null) {
         senders
             .computeIfAbsent(
                 new Receiver(waiter.client(), waiter.incarnation()),
                 to -> replies(to.client(), to.incarnation()))
             .add(waiter.id(), result.outcome(), result.reply());
       }
-    }
+    } while (!pauses && entries.peek() != null && !stopsBefore.test(entries.peek()));
     senders.values().forEach(ReplySender::flush);
-    reportApplied(nextDeadlineOrStop(last));
+    return pauses;
+  }
+
+  private void afterSlice() {
+    reportApplied(nextDeadlineOrStop(lastEntry));
+    lastEntry = null;
     speculator.ifPresent(it -> it.onApplied(appliedIndex, this::whenAdmitted));
-    return pauses ? pause(entries, waiters, waiting) : this;
+  }
+
+  /** Lends the state to another thread, so that heartbeats go on. All else waits meanwhile. */
+  private Behavior<Command> elsewhere(Runnable work, Supplier<Behavior<Command>> then) {
+    ActorRef<Command> self = getContext().getSelf();
+    longWork.execute(() -> self.tell(new Returned(MachineFaults.thrownBy(work))));
+    return awaiting(
+        Returned.class,
+        returned -> {
+          MachineFaults.rethrow(returned.failure());
+          return then.get();
+        });
   }
 
   /** Leaves the members' thread to them, and to their sockets, until the scheduler's next tick. */
-  private Behavior<Command> pause(Iterator<Entry> rest, List<Waiter> waiters, int answered) {
+  private Behavior<Command> pause(ApplyQueue rest) {
     getContext().scheduleOnce(Duration.ofMillis(1), getContext().getSelf(), Resume.INSTANCE);
-    return Behaviors.receive(Command.class)
-        .onMessageEquals(
-            Resume.INSTANCE,
-            () -> later.unstashAll(rest.hasNext() ? applyAll(rest, waiters, answered) : this))
-        .onAnyMessage(this::keepForLater)
-        .build();
+    return awaiting(Resume.class, resume -> applyAll(rest));
   }
 
-  private Behavior<Command> keepForLater(Command message) {
-    later.stash(message);
-    return Behaviors.same();
+  /** Not with Pekko's stash, which would go through all that waits at each further wait. */
+  private <M extends Command> Behavior<Command> awaiting(
+      Class<M> type, Function<M, Behavior<Command>> then) {
+    return Behaviors.receiveMessage(
+        message -> {
+          if (!type.isInstance(message)) {
+            later.add(message);
+            return Behaviors.same();
+          }
+          Behavior<Command> next = then.apply(type.cast(message));
+          while (equals(next) && !later.isEmpty()) {
+            next = ready.receiveMessage(later.remove());
+          }
+          return next;
+        });
   }
 
   private ReplySender replies(String client, long incarnation) {
@@ -300,6 +367,9 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       case CONFIGURATION -> SessionTable.Result.of(Outcome.REPLY);
       case OPEN_SESSION -> sessions.open(index, appliedTime, entry.command());
       case COMMAND -> command(index, entry);
+      case PART -> sessions.keepPart(entry);
+      case OF_PARTS ->
+          sessions.executeParts(entry, command -> machine.apply(index, appliedTime, command));
     };
   }
 
@@ -312,16 +382,14 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     }
     SessionLimits own = SessionLimits.of(setup.settings().sessions());
     if (changed && !limits.get().equals(own)) {
-      getContext()
-          .getLog()
-          .warn(
-              "troupe.raft.session differs among the nodes of group {}: {} of the leader of term {}"
-                  + " holds on all members; {} of {} does not",
-              setup.group(),
-              limits.get(),
-              entry.term(),
-              own,
-              setup.self());
+      log.warn(
+          "troupe.raft.session differs among the nodes of group {}: {} of the leader of term {}"
+              + " holds on all members; {} of {} does not",
+          setup.group(),
+          limits.get(),
+          entry.term(),
+          own,
+          setup.self());
     }
     return SessionTable.Result.of(Outcome.REPLY);
   }
@@ -334,7 +402,11 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
 
   private Behavior<Command> onQuery(Query query) {
     onDisk.ifPresent(Checkpoints::ensureOpen);
-    queries.onRead(query.read(), query.timeMillis());
+    Runnable answer = () -> queries.onRead(query.read(), query.timeMillis());
+    if (setup.quickMachine() && query.read().queries().stream().anyMatch(machine::mayTakeLong)) {
+      return elsewhere(answer, () -> this);
+    }
+    answer.run();
     return this;
   }
 
@@ -401,10 +473,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
             CompletableFuture.supplyAsync(() -> restorer.failureOfReading(snapshot), blocking),
             (failure, error) ->
                 new Restored(snapshot, error == null ? failure : Optional.of(error)));
-    return Behaviors.receive(Command.class)
-        .onMessage(Restored.class, this::onRestored)
-        .onAnyMessage(this::keepForLater)
-        .build();
+    return awaiting(Restored.class, this::onRestored);
   }
 
   private Behavior<Command> onRestored(Restored restored) {
@@ -412,7 +481,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     Throwable cause = restored.failure().map(Throwable::getCause).orElse(null);
     if (speculator.isPresent() && cause instanceof SpeculativeMachine.Diverged diverged) {
       speculator.get().diverge(snapshot.index(), diverged);
-      return later.unstashAll(this);
+      return this;
     }
     restored.failure().ifPresent(failure -> restorer.notRestored(snapshot, failure));
     appliedIndex = snapshot.index();
@@ -421,7 +490,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     appliedTime = snapshot.timeMillis();
     reportApplied(nextDeadline());
     speculator.ifPresent(it -> it.onApplied(appliedIndex, this::whenAdmitted));
-    return later.unstashAll(this);
+    return this;
   }
 
   private Behavior<Command> onDelete(DeleteSnapshotsBefore before) {

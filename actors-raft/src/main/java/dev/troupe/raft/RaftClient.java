@@ -134,8 +134,13 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
 
   private Behavior<Command> onSubmit(Submit submit) {
     for (Call call : submit.calls()) {
-      if (call.payload().length > setup.settings().maxCommandBytes()) {
-        setup.bounds().fail(call, CallFailure.TOO_LARGE);
+      int size = call.payload().length;
+      if (size > setup.settings().maxCommandBytes()) {
+        if (call.mayBeLarge() && size <= CommandParts.largestCommand(setup.settings())) {
+          writes.addInParts(call);
+        } else {
+          setup.bounds().fail(call, CallFailure.TOO_LARGE);
+        }
       } else if (call.kind() == Call.Kind.READ) {
         reads.add(call);
       } else {

@@ -30,6 +30,8 @@ record RaftSetup(
     RaftObserver observer,
     NodeBudget.Share share) {
 
+  static final String APPLY_DISPATCHER = "troupe.raft.apply-dispatcher";
+
   /** The only member of its node, whose state machine has a thread of its own. */
   RaftSetup(
       String group,
@@ -84,7 +86,7 @@ record RaftSetup(
 
   /** Where its state machine runs. */
   String applyDispatcher() {
-    return quickMachine ? Raft.DISPATCHER : "troupe.raft.apply-dispatcher";
+    return quickMachine ? Raft.DISPATCHER : APPLY_DISPATCHER;
   }
 
   String persistenceId() {

@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -69,6 +70,21 @@ final class Session {
   byte[] reply(long sequence) {
     int at = Arrays.binarySearch(numbers, from, to, sequence);
     return at >= 0 ? replies[at] : null;
+  }
+
+  /** Joins the parts of a command, and lets go of them. Null if one is missing. */
+  byte[] takeParts(CommandParts parts) {
+    int first = Arrays.binarySearch(numbers, from, to, parts.first());
+    int end = 1 + Arrays.binarySearch(numbers, from, to, parts.end() - 1);
+    if (first < 0 || end - first != parts.end() - parts.first() || replies[first].length == 0) {
+      return null;
+    }
+    int size = Arrays.stream(replies, first, end).mapToInt(part -> part.length).sum();
+    ByteBuffer whole = ByteBuffer.allocate(size);
+    Arrays.stream(replies, first, end).forEach(whole::put);
+    Arrays.fill(replies, first, end, SessionTable.Result.NOTHING);
+    bytes -= size;
+    return whole.array();
   }
 
   void executed(long sequence, byte[] reply) {

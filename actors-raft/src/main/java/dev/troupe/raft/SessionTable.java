@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The client sessions of a group (§8): part of the replicated state, so that a command that was
@@ -110,6 +111,33 @@ final class SessionTable {
     bytes += session.bytes() - before;
     shrink();
     return result;
+  }
+
+  Result keepPart(Entry entry) {
+    return Result.of(execute(entry, entry::command).outcome());
+  }
+
+  /** Executes a command whose parts are kept, perhaps in another session than its own. */
+  Result executeParts(Entry entry, UnaryOperator<byte[]> machine) {
+    CommandParts parts = CommandParts.fromBytes(entry.command());
+    byte[] command = takeParts(parts, entry.timeMillis());
+    Session session = byId.get(entry.session());
+    if (command == null && session != null && entry.sequence() > session.lastSequence()) {
+      session.use(entry.timeMillis());
+      return Result.of(Outcome.PARTS_LOST);
+    }
+    return execute(entry, () -> machine.apply(command));
+  }
+
+  private byte[] takeParts(CommandParts parts, long now) {
+    Session keeper = byId.get(parts.session());
+    if (keeper == null) {
+      return null;
+    }
+    keeper.use(now);
+    byte[] command = keeper.takeParts(parts);
+    bytes -= command == null ? 0 : command.length;
+    return command;
   }
 
   private static Result execute(Session session, Entry entry, Supplier<byte[]> command) {

@@ -96,6 +96,16 @@ public interface StateMachine {
   }
 
   /**
+   * True if this command or query, which comes next, may take longer than heartbeats can wait. A
+   * {@linkplain GroupSpec#withQuickMachine quick machine} then gets it on another thread than the
+   * members', still one call at a time. Must be quick, and change nothing.
+   */
+  @InternalApi
+  default boolean mayTakeLong(byte[] command) {
+    return false;
+  }
+
+  /**
    * These commands, or queries, come next, in this order and by themselves: a machine with much
    * state may read from memory now what they need, all at once. Must change nothing that can be
    * seen. May be left out at any time; what it throws is logged and has no other effect.

@@ -62,10 +62,18 @@ final class WriteStream {
   }
 
   void add(Call call) {
+    window.add(call, noteDeadline(call));
+  }
+
+  void addInParts(Call call) {
+    window.addInParts(call, noteDeadline(call), CommandParts.partBytes(setup.settings()));
+  }
+
+  private long noteDeadline(Call call) {
     long deadline = setup.deadline(call);
     boolean first = window.isEmpty() || deadline - firstDeadline < 0;
     firstDeadline = first ? deadline : firstDeadline;
-    window.add(call, deadline);
+    return deadline;
   }
 
   // ---- sending
@@ -115,18 +123,12 @@ final class WriteStream {
 
   private Numbered numbered(Pending pending) {
     Call call = pending.call();
-    Entry.Kind kind =
-        call.kind() == Call.Kind.OPEN_SESSION ? Entry.Kind.OPEN_SESSION : Entry.Kind.COMMAND;
-    return call.session() == Call.NO_SESSION
-        ? new Numbered(
-            pending.id(), kind, session, pending.id(), window.firstId() - 1, call.payload())
+    Entry.Kind kind = pending.kind();
+    byte[] payload = pending.payload(session);
+    return pending.isInOwnSession()
+        ? new Numbered(pending.id(), kind, session, pending.id(), window.acknowledged(), payload)
         : new Numbered(
-            pending.id(),
-            kind,
-            call.session(),
-            call.sequence(),
-            call.acknowledged(),
-            call.payload());
+            pending.id(), kind, call.session(), call.sequence(), call.acknowledged(), payload);
   }
 
   private void requestSession(String leader) {
@@ -192,18 +194,22 @@ final class WriteStream {
     if (pending == null) {
       return; // answered before, or given up
     }
-    boolean ownSession = pending.call().session() == Call.NO_SESSION;
+    boolean ownSession = pending.isInOwnSession();
     if (ownSession && answer.outcome() == Outcome.SESSION_EXPIRED) {
       onOwnSessionExpired();
       return;
     }
     remove(pending);
+    if (pending.isPart()) {
+      return;
+    }
     switch (answer.outcome()) {
       case REPLY -> setup.bounds().reply(pending.call(), answer.reply());
       case SESSION_EXPIRED -> setup.bounds().fail(pending.call(), whenExpired(pending));
       case NO_SUCH_SESSION -> setup.bounds().fail(pending.call(), CallFailure.NO_SUCH_SESSION);
       case REPLY_FORGOTTEN -> setup.bounds().fail(pending.call(), CallFailure.REPLY_FORGOTTEN);
       case OVERTAKEN -> setup.bounds().fail(pending.call(), CallFailure.OVERTAKEN);
+      case PARTS_LOST -> setup.bounds().fail(pending.call(), CallFailure.BUSY);
     }
   }
 
@@ -249,7 +255,9 @@ final class WriteStream {
 
   private void giveUp(Pending pending, CallFailure failure) {
     remove(pending);
-    setup.bounds().fail(pending.call(), failure);
+    if (!pending.isPart()) {
+      setup.bounds().fail(pending.call(), failure);
+    }
   }
 
   /** A frame of this epoch was not taken, nor will be any after it; false if it is an old story. */
@@ -341,6 +349,10 @@ final class WriteStream {
   }
 
   private void expire(Pending pending) {
+    if (pending.isPart()) {
+      remove(pending); // its command has the same deadline
+      return;
+    }
     if (pending.wasSent()) {
       giveUp(pending, CallFailure.UNKNOWN_OUTCOME);
       return;

@@ -86,14 +86,7 @@ class QuickMachineTest {
   /** The member answers, on the same thread, while a batch of long commands is applied in part. */
   @Test
   void longCommandsInARowLeaveTheThreadToTheMembersInBetween() throws Exception {
-    prepare();
-    cluster.start("n1");
-    Map<String, String> alone = Map.of("n1", cluster.node("n1").address().toString());
-    GroupClient client =
-        Raft.get(cluster.node("n1").system())
-            .start(new GroupSpec("long", "n1", alone, Watched::new).withQuickMachine());
-    clients.put("n1long", client);
-    call("n1", "long", Call.Kind.WRITE, "k=1");
+    GroupClient client = startAlone();
     List<FutureCall> calls =
         Stream.generate(() -> new FutureCall(Call.Kind.WRITE, LONG)).limit(30).toList();
     client.submit(calls);
@@ -105,6 +98,30 @@ class QuickMachineTest {
     for (int i = 0; i < calls.size(); i++) {
       assertThat(calls.get(i).outcome.get()).isEqualTo("x".repeat(i + 1));
     }
+  }
+
+  @Test
+  void aCommandOrQueryThatMayTakeLongRunsElsewhereAndKeepsItsPlace() throws Exception {
+    GroupClient client = startAlone();
+    applyThreads.clear();
+    FutureCall first = new FutureCall(Call.Kind.WRITE, "heavy=1");
+    client.submit(first);
+    assertThat(call("n1", "long", Call.Kind.WRITE, "heavy=2")).isEqualTo("12");
+    assertThat(call("n1", "long", Call.Kind.READ, "heavy")).isEqualTo("12");
+    assertThat(applyThreads).isNotEmpty().noneMatch(QuickMachineTest::isOfMembers);
+    assertThat(queryThreads).isNotEmpty().noneMatch(QuickMachineTest::isOfMembers);
+  }
+
+  private GroupClient startAlone() throws Exception {
+    prepare();
+    cluster.start("n1");
+    Map<String, String> alone = Map.of("n1", cluster.node("n1").address().toString());
+    GroupClient client =
+        Raft.get(cluster.node("n1").system())
+            .start(new GroupSpec("long", "n1", alone, Watched::new).withQuickMachine());
+    clients.put("n1long", client);
+    call("n1", "long", Call.Kind.WRITE, "k=1");
+    return client;
   }
 
   private static boolean isOfMembers(String thread) {
@@ -188,6 +205,11 @@ class QuickMachineTest {
     public byte[] query(byte[] query) {
       queryThreads.add(Thread.currentThread().getName());
       return machine.query(query);
+    }
+
+    @Override
+    public boolean mayTakeLong(byte[] command) {
+      return AppendMachine.text(command).startsWith("heavy");
     }
 
     @Override

@@ -80,11 +80,13 @@ final class Delegation {
       Set<RowKey> reserves =
           parts.watched().stream().map(RowKey::of).collect(Collectors.toCollection(HashSet::new));
       Set<RowKey> uses = new HashSet<>(reserves);
-      steps.forEach(step -> uses.addAll(step.keys));
+      Map<RowKey, Integer> users = new HashMap<>();
+      steps.forEach(step -> step.keys.forEach(key -> users.merge(key, 1, Integer::sum)));
+      uses.addAll(users.keySet());
       for (Step step :
           steps.stream().filter(one -> one.spansGroups && one.pieces != null).toList()) {
         reserves.addAll(step.keys);
-        if (steps.stream().filter(any -> !Collections.disjoint(any.keys, step.keys)).count() > 1) {
+        if (step.keys.stream().anyMatch(key -> users.get(key) > 1)) {
           step.pieces = null;
         }
       }

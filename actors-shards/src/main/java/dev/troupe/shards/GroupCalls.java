@@ -46,8 +46,21 @@ record GroupCalls(Groups groups, Executor actor) {
       actor.execute(() -> then.accept(new Unanswered(CallFailure.NO_LEADER)));
       return;
     }
+    byte[] bytes;
+    try {
+      bytes = Wire.bytes(request);
+    } catch (IllegalArgumentException beyondCodec) {
+      actor.execute(() -> then.accept(new Unanswered(CallFailure.TOO_LARGE)));
+      return;
+    }
     client.submit(
-        new Call(request instanceof Query ? Call.Kind.READ : Call.Kind.WRITE, Wire.bytes(request)) {
+        new Call(request instanceof Query ? Call.Kind.READ : Call.Kind.WRITE, bytes) {
+          /** A commit is no larger than its router has allowed, which may be another node's. */
+          @Override
+          public boolean mayBeLarge() {
+            return groups.takeLargeCalls || request instanceof Commit;
+          }
+
           @Override
           public long timeLeft(long usual) {
             return deadline - now();

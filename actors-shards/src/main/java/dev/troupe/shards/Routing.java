@@ -24,10 +24,10 @@ import java.util.function.Consumer;
 final class Routing {
   private static final byte[] OF_WHOLE_STORE =
       Resp.error(
-          "ERR in a store of several groups a command about all keys or scripts stands alone, outside MULTI and TROUPE.DO; not executed");
+          "UNSUPPORTED in a store of several groups a command about all keys or scripts stands alone, outside MULTI and TROUPE.DO; not executed");
   private static final byte[] TOO_LARGE =
       Resp.error(
-          "ERR the keys and values that travel between groups are over the limit troupe.raft.max-command-bytes; not executed");
+          "TOOLARGE the keys and values that travel between groups are over the limit; not executed");
 
   private final Groups groups;
   private final GroupCalls calls;
@@ -54,6 +54,9 @@ final class Routing {
   /** Begins all that can be begun. */
   void advance() {
     for (Job job = jobs.next(); job != null; job = jobs.next()) {
+      if (job.first.call().mayBeLarge()) {
+        groups.takeLargeCalls = true;
+      }
       route(job);
     }
     local.send();

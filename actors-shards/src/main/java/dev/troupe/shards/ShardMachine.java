@@ -29,6 +29,7 @@ import dev.troupe.shards.ShardMessage.Rejected;
 import dev.troupe.shards.ShardMessage.Script;
 import dev.troupe.shards.ShardMessage.Survey;
 import dev.troupe.shards.ShardMessage.Trial;
+import dev.troupe.shards.ShardMessage.Work;
 import dev.troupe.shards.ShardMessage.Write;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,6 +61,8 @@ final class ShardMachine implements StateMachine {
   private final KvStateMachine sessions;
   private final Consumer<Map<String, String>> onFounded;
   private GroupState state; // null while the store is plain
+  private byte[] previewed; // by mayTakeLong, which spares its next decoding
+  private ShardMessage preview;
 
   /** {@code onFounded} is told the founders of the controller's group; it must not block. */
   ShardMachine(
@@ -86,7 +89,7 @@ final class ShardMachine implements StateMachine {
       return state == null ? keys.apply(index, timeMillis, command) : NOW_SHARDED;
     }
     advanceTime(timeMillis);
-    ShardMessage request = Wire.message(command);
+    ShardMessage request = decoded(command);
     if (state == null && request instanceof Found found) {
       become(Saved.first(group, found.members(), index));
       state.rows.touchAbsentKeys();
@@ -120,6 +123,8 @@ final class ShardMachine implements StateMachine {
       return CommitRules.inquire(state, inquire.id());
     } else if (request instanceof OfTransfer step) {
       return state.shards.step(step);
+    } else if (request instanceof Read || request instanceof ReadRows) {
+      return answer(request, now); // a large query comes through the log
     }
     return request instanceof Found ? new Found(state.founders) : new Rejected("no such command");
   }
@@ -134,7 +139,7 @@ final class ShardMachine implements StateMachine {
     if (!Wire.isMessage(query)) {
       return state == null || FeedPage.isQuery(query) ? keys.query(query, timeMillis) : NOW_SHARDED;
     }
-    return Wire.bytes(state == null ? plain() : answer(Wire.message(query), timeMillis));
+    return Wire.bytes(state == null ? plain() : answer(decoded(query), timeMillis));
   }
 
   private ShardMessage answer(ShardMessage query, long now) {
@@ -185,6 +190,37 @@ final class ShardMachine implements StateMachine {
           .map(key -> KvCommand.encode(KvOp.WATCH, KvCommand.REVISED, 0, 0, key.bytes()));
     }
     return query instanceof Survey survey ? Stream.of(survey.command()) : Stream.empty();
+  }
+
+  @Override
+  public boolean mayTakeLong(byte[] command) {
+    if (!Wire.isMessage(command)) {
+      return keys.mayTakeLong(command);
+    }
+    preview = Wire.message(command);
+    previewed = command;
+    if (preview instanceof Write write) {
+      return mayTakeLong(write.work());
+    } else if (preview instanceof Read read) {
+      return mayTakeLong(read.work());
+    } else if (preview instanceof Decide decide) {
+      return mayTakeLong(decide.work());
+    }
+    return preview instanceof Trial
+        || preview instanceof DecideTried
+        || (preview instanceof Commit commit && !commit.changes().commands().isEmpty());
+  }
+
+  private boolean mayTakeLong(Work work) {
+    return work.operations().stream().map(Operation::command).anyMatch(keys::mayTakeLong);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a command's bytes never change
+  private ShardMessage decoded(byte[] command) {
+    ShardMessage message = command == previewed ? preview : Wire.message(command);
+    previewed = null;
+    preview = null;
+    return message;
   }
 
   @Override

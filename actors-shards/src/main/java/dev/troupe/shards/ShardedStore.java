@@ -222,6 +222,11 @@ public final class ShardedStore implements GroupClient {
     }
 
     @Override
+    public boolean mayBeLarge() {
+      return call.mayBeLarge();
+    }
+
+    @Override
     public Object source() {
       return call.source();
     }

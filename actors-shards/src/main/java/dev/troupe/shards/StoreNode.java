@@ -144,9 +144,11 @@ public final class StoreNode implements Extension {
     SentinelSettings.of(config);
     ShardSettings.of(config);
     HostSetup.Settings.of(config);
-    if (KvSettings.of(config).maxCommandBytes() >= RaftSettings.of(config).maxCommandBytes()) {
+    KvSettings limits = KvSettings.of(config);
+    if (limits.maxKeyBytes() + limits.maxValueBytes()
+        >= RaftSettings.of(config).maxCommandBytes()) {
       throw new ConfigException.Generic(
-          "troupe.kv.max-command-bytes: must be below troupe.raft.max-command-bytes");
+          "troupe.kv.max-value-bytes: with max-key-bytes it must be below troupe.raft.max-command-bytes");
     }
   }
 
@@ -266,6 +268,12 @@ public final class StoreNode implements Extension {
   /** Why this node cannot serve all commands now; empty if it can. Up to a second old. */
   public Optional<String> problem() {
     return part.problem();
+  }
+
+  /** How many commands the port has refused for a limit. */
+  @InternalApi
+  public long refusals() {
+    return usage.refusals().get();
   }
 
   /** Whether the keys fill {@code troupe.kv.max-bytes}, so that the port refuses more. */

@@ -38,6 +38,9 @@ final class TwoPhaseCommit {
   /** A transaction that is slower than the groups' patience would be aborted again and again. */
   private static final int MOST_DOUBLINGS = 4;
 
+  /** Of the rows of all participants. With a reply they must stay below the codec's 64 MiB. */
+  private static final int LARGE_ROOM = 24 << 20;
+
   private final Transactions all;
   private final TransactionQueue queue;
   private final GroupCalls calls;
@@ -87,9 +90,11 @@ final class TwoPhaseCommit {
       scopes.replaceAll((group, scope) -> delegation.narrow(scope));
     }
     isBackup = batch.get(0).op() == KvOp.BACKUP;
+    long forSize = 1 + batch.get(0).weight / (2L * Job.MOST_BYTES);
     patienceMillis =
-        calls.groups().setup.settings().resolveAfter().toMillis()
-            << Math.min(aborts, MOST_DOUBLINGS);
+        forSize
+            * (calls.groups().setup.settings().resolveAfter().toMillis()
+                << Math.min(aborts, MOST_DOUBLINGS));
   }
 
   private List<Operation> operations() {
@@ -191,12 +196,18 @@ final class TwoPhaseCommit {
 
   private Prepare prepare(String group) {
     asked.add(group);
-    return new Prepare(
-        id,
-        coordinator,
-        scopes.get(group),
-        patienceMillis,
-        calls.groups().setup.settings().roomForRows());
+    return new Prepare(id, coordinator, scopes.get(group), patienceMillis, room());
+  }
+
+  /** Jobs that can be divided are, before large values travel for them. */
+  private int room() {
+    int usual = calls.groups().setup.settings().roomForRows();
+    Job job = batch.get(0);
+    boolean indivisible =
+        batch.size() == 1 && job.operations.size() == 1 && (job.alone || job.weight > usual);
+    return indivisible && job.first.call().mayBeLarge()
+        ? Math.max(usual, LARGE_ROOM / Math.max(1, scopes.size() - 1))
+        : usual;
   }
 
   private void onVote(String group, ShardMessage answer) {

@@ -108,11 +108,15 @@ final class Workspace {
                 ? (key, expired) -> {}
                 : (key, row) -> changed.put(RowKey.of(key), row));
     messages.addAll(scratch.messages());
-    executed = op != KvOp.EXEC || !Resp.isNull(reply);
+    executed = op != KvOp.EXEC || !(Resp.isNull(reply) || isRefused(command, reply));
     return reply;
   }
 
-  /** False if the last operation was a session's repeat, or a watched key had changed. */
+  private static boolean isRefused(byte[] transaction, byte[] reply) {
+    return (transaction[1] & KvCommand.REVISION_6) != 0 && reply[0] == '-';
+  }
+
+  /** False if the last operation was a session's repeat or undone, or a watched key had changed. */
   boolean hasExecutedLast() {
     return executed;
   }

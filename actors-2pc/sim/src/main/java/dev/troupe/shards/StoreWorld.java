@@ -314,12 +314,18 @@ final class StoreWorld extends World {
 
   static final class Ask extends Call implements OfSlots {
     IntPredicate slots = slot -> true;
+    boolean mayBeLarge;
     private final CompletableFuture<byte[]> reply = new CompletableFuture<>();
     private final Object source;
 
     Ask(Kind kind, byte[] payload, long session, long sequence, Object source) {
       super(kind, payload, session, sequence, Math.max(0, sequence - 1));
       this.source = source;
+    }
+
+    @Override
+    public boolean mayBeLarge() {
+      return mayBeLarge;
     }
 
     @Override

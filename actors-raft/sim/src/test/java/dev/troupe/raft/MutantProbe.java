@@ -15,7 +15,7 @@ final class MutantProbe {
   public static void main(String[] args) {
     Probe.tests(
         "dev.troupe.raft",
-        ".*\\.(kv|redis|example)\\..*",
+        ".*\\.(kv|redis|example)\\.(?!AllOrNothing|Revision5).*",
         ".*((?<!Beat)Simulation|Membership|Lease|Lab\\w+|Bank|SameSeed|StandardRun|PlantedBugs)Test",
         ".*(OverArtery|OnDisk|SlowMachine)Test", // in real time
         ".*(Wire|FaultTable|PaperTable)Test"); // of bytes and of documents

@@ -85,7 +85,7 @@ public final class Databases {
               default -> 0;
             };
     return KvCommand.encode(
-        op, flags, ask.number(), op == KvOp.EVAL ? database : ask.second(), arguments);
+        op, flags, ask.wholeNumber(), op == KvOp.EVAL ? database : ask.second(), arguments);
   }
 
   /** The one database that a {@link KvOp#FLUSH} empties; negative if it empties all. */

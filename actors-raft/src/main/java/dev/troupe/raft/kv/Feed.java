@@ -16,6 +16,9 @@ final class Feed {
   /** A reader that is further behind loses its subscribers. */
   private static final long KEPT_BYTES = 16 << 20;
 
+  /** Of the events of one script or transaction. */
+  static final long MOST_OF_ENTRY = 32 << 20;
+
   private static final long KEPT_MILLIS = 30_000;
   private static final long PAGE_BYTES = 4 << 20;
 
@@ -23,6 +26,9 @@ final class Feed {
   private final SubscriberCounts subscribers = new SubscriberCounts();
   private long head;
   private long bytes;
+  private long bytesBeforeEntry;
+  private long burstBytes; // of the largest recent entry, which no reader can have kept up with
+  private long burstTime;
   private long time;
   private int keyEvents;
 
@@ -33,6 +39,11 @@ final class Feed {
 
   SubscriberCounts subscribers() {
     return subscribers;
+  }
+
+  /** Members keep different events, so they agree only on how this changes within an entry. */
+  long bytes() {
+    return bytes;
   }
 
   /** See {@link KeyEvents}. */
@@ -83,10 +94,15 @@ final class Feed {
       subscribers.advanceTo(timeMillis);
     }
     time = timeMillis;
+    if (bytes - bytesBeforeEntry > burstBytes || time - burstTime > KEPT_MILLIS) {
+      burstBytes = Math.max(0, Math.min(bytes - bytesBeforeEntry, MOST_OF_ENTRY));
+      burstTime = time;
+    }
     while (!kept.isEmpty()
-        && (bytes > KEPT_BYTES || time - kept.element().timeMillis() > KEPT_MILLIS)) {
+        && (bytes > KEPT_BYTES + burstBytes || time - kept.element().timeMillis() > KEPT_MILLIS)) {
       bytes -= kept.remove().event().bytes();
     }
+    bytesBeforeEntry = bytes;
   }
 
   FeedPage page(long position, long now) {

@@ -1,5 +1,7 @@
 package dev.troupe.raft.kv;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * The patterns of KEYS and SCAN: {@code *}, {@code ?}, {@code [abc]}, {@code [a-z]}, {@code [^a]}
  * and {@code \} before a character that is meant as it is. Bytes are compared, not characters. The
@@ -9,17 +11,26 @@ public final class Glob {
 
   private final byte[] pattern;
   private int next;
+  private long steps;
 
   public Glob(byte[] pattern) {
     this.pattern = pattern;
   }
 
+  /** How many bytes of the pattern the last match has looked at. */
+  @InternalApi
+  public long steps() {
+    return steps;
+  }
+
   public boolean matches(byte[] text) {
+    steps = 0;
     int p = 0;
     int t = 0;
     int star = -1;
     int starText = 0;
     while (t < text.length) {
+      steps++;
       if (p < pattern.length && pattern[p] == '*') {
         star = p++;
         starText = t;
@@ -34,6 +45,7 @@ public final class Glob {
       }
     }
     while (p < pattern.length && pattern[p] == '*') {
+      steps++;
       p++;
     }
     return p == pattern.length;
@@ -65,6 +77,7 @@ public final class Glob {
     }
     boolean found = false;
     while (p < pattern.length && pattern[p] != ']') {
+      steps++;
       if (pattern[p] == '\\' && p + 1 < pattern.length) {
         p++;
       }

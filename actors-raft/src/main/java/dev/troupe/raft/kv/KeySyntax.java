@@ -266,7 +266,10 @@ final class KeySyntax {
         collection
             ? Fragment.whole(
                     DumpFormat.readCollection(
-                        dump, limits.maxValueBytes(), limits.maxCommandBytes(), c.hasRevision6()))
+                        dump,
+                        limits.maxValueBytes(),
+                        Limits.indivisible(c, limits),
+                        c.hasRevision6()))
                 .toBytes()
             : DumpFormat.read(dump, limits.maxValueBytes());
     flags |= collection ? KvCommand.COLLECTION : 0;

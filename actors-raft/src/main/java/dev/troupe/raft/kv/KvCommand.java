@@ -143,6 +143,24 @@ public final class KvCommand {
     return encode(old.op(), command[1], number, old.second(), arguments);
   }
 
+  /**
+   * Marks a script or transaction as one of {@link #REVISION_6}. The upper half of its first number
+   * then holds the memory that it may use, in MiB.
+   */
+  @InternalApi
+  public static byte[] ofRevision6(byte[] command, long memoryBytes) {
+    KvReader old = new KvReader();
+    old.read(command);
+    long mebibytes = Math.min(memoryBytes >> 20, Integer.MAX_VALUE);
+    long number = Varint.zigzag(mebibytes << Integer.SIZE | old.number());
+    int rest = command.length - 2 - Varint.size(Varint.zigzag(old.wholeNumber()));
+    byte[] marked = new byte[2 + Varint.size(number) + rest];
+    marked[0] = command[0];
+    marked[1] = (byte) (command[1] | REVISION_6);
+    System.arraycopy(command, command.length - rest, marked, Varint.write(marked, 2, number), rest);
+    return marked;
+  }
+
   /** Encodes a command whose arguments are byte arrays. */
   public static byte[] encode(KvOp op, int flags, long number, long second, byte[]... arguments) {
     return encode(op, flags, number, second, new Arrays(arguments), 0, arguments.length);

@@ -137,6 +137,10 @@ public enum KvOp {
     return revision;
   }
 
+  boolean runsCommands() {
+    return this == EVAL || this == EXEC || this == EXEC_QUERIES;
+  }
+
   boolean isOfCollections() {
     return this == COLLECTION_QUERY || this == COLLECTION_WRITE;
   }

@@ -43,7 +43,7 @@ public record KvParts(byte[] whole, List<byte[]> watched, List<byte[]> commands)
     List<byte[]> arguments = new ArrayList<>(all.arguments().subList(0, 2 * watched.size()));
     arguments.addAll(others);
     return KvCommand.encode(
-        all.op(), whole[1], all.number(), all.second(), arguments.toArray(byte[][]::new));
+        all.op(), whole[1], all.wholeNumber(), all.second(), arguments.toArray(byte[][]::new));
   }
 
   /** Empty if a single command is none on collections. */

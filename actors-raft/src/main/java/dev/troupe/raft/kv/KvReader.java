@@ -10,6 +10,7 @@ final class KvReader {
 
   private byte[] command;
   private int at;
+  private int start;
   private int end;
   private KvOp op;
   private int flags;
@@ -32,6 +33,7 @@ final class KvReader {
 
   private boolean read(byte[] bytes, int from, int to) {
     command = bytes;
+    start = from;
     end = to;
     count = 0;
     op = to - from < 2 ? null : KvOp.byCode(bytes[from]);
@@ -88,11 +90,30 @@ final class KvReader {
   }
 
   long number() {
+    return isAttempt() ? (int) number : number;
+  }
+
+  /** The first number as it is encoded: see {@link KvCommand#ofRevision6}. */
+  long wholeNumber() {
     return number;
+  }
+
+  /** True for a script or transaction that runs as an {@link Attempt}. */
+  boolean isAttempt() {
+    return has(KvCommand.REVISION_6) && op.runsCommands();
+  }
+
+  long memoryBytes() {
+    return number >> Integer.SIZE << 20;
   }
 
   long second() {
     return second;
+  }
+
+  /** The bytes of the whole command. */
+  int size() {
+    return end - start;
   }
 
   int count() {

@@ -58,6 +58,12 @@ public record KvSettings(
         maxBytes(kv));
   }
 
+  KvSettings withReplyBytes(long most) {
+    int bytes = (int) Math.max(1, Math.min(most, LARGEST));
+    return new KvSettings(
+        maxKeyBytes, maxValueBytes, maxArguments, maxCommandBytes, bytes, maxBytes);
+  }
+
   private static long maxBytes(Config kv) {
     return kv.getString("max-bytes").equals("auto")
         ? Runtime.getRuntime().maxMemory() / SHARE

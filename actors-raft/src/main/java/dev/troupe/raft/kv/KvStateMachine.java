@@ -1,10 +1,12 @@
 package dev.troupe.raft.kv;
 
 import dev.troupe.raft.StateMachine;
+import dev.troupe.raft.kv.command.Invocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keys with the values of Redis, strings and collections, and with deadlines in log time. Commands
@@ -73,6 +75,7 @@ public final class KvStateMachine implements StateMachine {
     store.versions().at(index);
     scripts.beginEntry(index);
     byte[] reply = read(command) ? apply() : KvErrors.MALFORMED;
+    scripts.endEntry();
     changedAt(index);
     return reply;
   }
@@ -87,7 +90,12 @@ public final class KvStateMachine implements StateMachine {
   private boolean read(byte[] command) {
     boolean isCommand = reader.read(command);
     store.hideUntil(hiddenUntil(reader));
-    store.effort().reset();
+    store
+        .effort()
+        .reset(
+            isCommand
+                && (reader.isAttempt()
+                    || (reader.op().isOfCollections() && reader.has(KvCommand.REVISION_6))));
     return isCommand;
   }
 
@@ -110,7 +118,7 @@ public final class KvStateMachine implements StateMachine {
       return answer(time);
     }
     if (Scripts.handles(reader.op())) {
-      return scripts.apply(store, reader, time, Long.MAX_VALUE);
+      return scripts.apply(store, reader, time);
     }
     return reader.op() == KvOp.EXEC
         ? new Transaction(store, reader, inner, time, scripts).run()
@@ -172,6 +180,21 @@ public final class KvStateMachine implements StateMachine {
     byte[] reply = answer(Math.max(time, timeMillis));
     usage.take(store.counts());
     return reply;
+  }
+
+  @Override
+  @InternalApi
+  public boolean mayTakeLong(byte[] command) {
+    KvOp op = command.length < 2 ? null : KvCommand.op(command);
+    if (op == null) {
+      return false;
+    } else if (op.runsCommands() || op == KvOp.FLUSH) {
+      return true;
+    }
+    return op.isOfCollections()
+        && (command[1] & Invocation.UNBOUNDED) != 0
+        && inner.read(command)
+        && new CommandCost(store, inner).mayTakeLong();
   }
 
   @Override

@@ -32,6 +32,7 @@ public final class KvUsage {
   private final AtomicLong misses = new AtomicLong();
   private final AtomicLong expired = new AtomicLong();
   private final AtomicLong scripts = new AtomicLong();
+  private final AtomicLong refusals = new AtomicLong();
   private final List<KvUsage> parts = new CopyOnWriteArrayList<>();
   private volatile Figures mirrored;
   private volatile long[] expiringOfAll;
@@ -169,6 +170,12 @@ public final class KvUsage {
   /** Keys that this member has removed for their deadline. */
   public long expired() {
     return expired.get() + ofParts(KvUsage::expired);
+  }
+
+  /** How many commands this node's port has refused for a limit. */
+  @InternalApi
+  public AtomicLong refusals() {
+    return refusals;
   }
 
   /** Scripts in the cache. */

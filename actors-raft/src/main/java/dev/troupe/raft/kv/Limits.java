@@ -5,6 +5,8 @@ import org.apache.pekko.annotation.InternalApi;
 /** Refuses what is too large for the store, and names the limit. */
 public final class Limits {
 
+  private static final int FURTHER_FIELDS_BYTES = 384 << 10;
+
   private Limits() {}
 
   static void key(Words c, int argument, KvSettings limits) throws CommandException {
@@ -40,7 +42,16 @@ public final class Limits {
     }
     if (bytes > limits.maxCommandBytes()) {
       throw over("command", "max-command-bytes", limits.maxCommandBytes());
+    } else if (bytes > indivisible(c, limits) && c.is(0, "xadd")) {
+      throw over("entry", "max-value-bytes", limits.maxValueBytes());
     }
+  }
+
+  /** The most bytes of a stream's entry, which no move of a shard and no backup can divide. */
+  static int indivisible(Words c, KvSettings limits) {
+    return c.isInScript() && !c.hasRevision6()
+        ? limits.maxCommandBytes()
+        : Math.min(limits.maxCommandBytes(), limits.maxValueBytes() + FURTHER_FIELDS_BYTES);
   }
 
   @InternalApi

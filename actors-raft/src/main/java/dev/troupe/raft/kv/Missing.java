@@ -40,7 +40,7 @@ public final class Missing {
               .split("\\s+"));
 
   /** The missing commands that Redis 6.0 lacks, too. */
-  private static final Set<String> RECENT =
+  static final Set<String> RECENT =
       Set.of(
           """
           hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat hpexpiretime

@@ -2,13 +2,17 @@ package dev.troupe.raft.kv;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 
 /** Turns a reply in version 3 of the protocol into version 2, as Redis would have written it. */
 public final class Resp2 {
 
   private static final byte[] NULL = "$-1\r\n".getBytes(ISO_8859_1);
   private static final int FORMAT_BYTES = "txt:".length();
+
+  private interface Sink {
+    void write(byte[] bytes, int from, int length);
+  }
 
   private Resp2() {}
 
@@ -30,25 +34,36 @@ public final class Resp2 {
     return false;
   }
 
+  /** Measures first, since a reply within a script may take much of the heap. */
   private static byte[] rewritten(byte[] reply) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream(reply.length + 64);
+    int[] size = {0};
+    rewrite(reply, (bytes, from, length) -> size[0] += length);
+    ByteBuffer out = ByteBuffer.allocate(size[0]);
+    rewrite(reply, out::put);
+    return out.array();
+  }
+
+  private static void write(Sink out, byte[] bytes) {
+    out.write(bytes, 0, bytes.length);
+  }
+
+  private static void rewrite(byte[] reply, Sink out) {
     ReplyWalk walk = new ReplyWalk(reply);
     while (!walk.isAtEnd()) {
       int from = walk.position();
       int number = (int) walk.step();
       int end = walk.position() - 2;
       switch (reply[from]) {
-        case '_' -> out.writeBytes(NULL);
-        case '%' -> out.writeBytes(arrayHead(2 * number));
-        case '~', '>' -> out.writeBytes(arrayHead(number));
-        case '#' -> out.writeBytes(Resp.integer(reply[from + 1] == 't' ? 1 : 0));
-        case ',', '(' -> out.writeBytes(Resp.bulk(reply, from + 1, end - from - 1));
+        case '_' -> write(out, NULL);
+        case '%' -> write(out, arrayHead(2 * number));
+        case '~', '>' -> write(out, arrayHead(number));
+        case '#' -> write(out, Resp.integer(reply[from + 1] == 't' ? 1 : 0));
+        case ',', '(' -> write(out, Resp.bulk(reply, from + 1, end - from - 1));
         case '=' ->
-            out.writeBytes(Resp.bulk(reply, end - number + FORMAT_BYTES, number - FORMAT_BYTES));
+            write(out, Resp.bulk(reply, end - number + FORMAT_BYTES, number - FORMAT_BYTES));
         default -> out.write(reply, from, walk.position() - from);
       }
     }
-    return out.toByteArray();
   }
 
   private static byte[] arrayHead(int count) {

@@ -5,6 +5,7 @@ import dev.troupe.raft.kv.value.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 
 /**
  * SCAN and KEYS. A cursor is a place in the order of the keys: the slot, and in it the hash from
@@ -15,6 +16,9 @@ import java.util.function.IntFunction;
 final class Scan {
 
   private static final int PAGE_BYTES = 1 << 20;
+  private static final int WORK_PER_SLOT = 8;
+  private static final int WORK_PER_KEY = 64;
+  private static final int WORK_PER_STEP = 2;
   private static final int HASH_BITS = 32;
   private static final long HASH_MASK = (1L << HASH_BITS) - 1;
 
@@ -26,6 +30,7 @@ final class Scan {
   private final List<byte[]> found = new ArrayList<>();
   private final long hiddenUntil;
   private long size;
+  private LongConsumer charge = work -> {};
 
   /**
    * @param tables by {@link Key#table}; null for an empty one
@@ -34,7 +39,11 @@ final class Scan {
   Scan(IntFunction<SlotTable> tables, KvReader ask, long hiddenUntil) {
     this.hiddenUntil = hiddenUntil;
     int database = ask.database();
-    this.slots = slot -> tables.apply(Key.table(database, slot));
+    this.slots =
+        slot -> {
+          charge.accept(WORK_PER_SLOT);
+          return tables.apply(Key.table(database, slot));
+        };
     this.type = ValueType.byCode((ask.flags() >> KvCommand.TYPE_SHIFT & 7) - 1);
     this.ask = ask;
     this.glob = ask.count() > 0 ? new Glob(ask.copy(0)) : null;
@@ -43,6 +52,12 @@ final class Scan {
   /** For tables that a store has frozen. */
   static Scan of(SlotTable[] frozen, KvReader ask, long hiddenUntil) {
     return new Scan(table -> table < frozen.length ? frozen[table] : null, ask, hiddenUntil);
+  }
+
+  /** Tells of its work as it goes, in the unit of {@link CommandCost}. */
+  Scan charging(LongConsumer account) {
+    charge = account;
+    return this;
   }
 
   /** All keys that match; the number is the largest reply that is wanted, in bytes. */
@@ -77,6 +92,7 @@ final class Scan {
         continue;
       }
       for (Entry e = table.ceiling(begun ? 0 : (int) ask.number()); e != null; e = table.after(e)) {
+        charge.accept(WORK_PER_KEY);
         if (e.deadline > hiddenUntil) {
           return Resp.bulk(Databases.name(e.key));
         }
@@ -111,5 +127,6 @@ final class Scan {
       size += key.length;
       found.add(key);
     }
+    charge.accept(WORK_PER_KEY + (glob == null ? 0 : WORK_PER_STEP * glob.steps()));
   }
 }

@@ -2,12 +2,10 @@ package dev.troupe.raft.kv;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
 import dev.troupe.raft.kv.command.Command;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** The commands that one run of a script calls. */
 final class ScriptCalls {
@@ -20,10 +18,6 @@ final class ScriptCalls {
     WRITE
   }
 
-  private static final int WORK_PER_KEY = 256;
-  private static final int WORK_PER_SLOT = 8;
-  private static final int WORK_PER_DIGIT = 256;
-
   /** The errors of the store's limits on a command, each of which names its setting. */
   private static final Pattern LIMIT =
       Pattern.compile("-TOOLARGE |-ERR the [a-z ]+ troupe\\.kv\\.max-");
@@ -34,7 +28,7 @@ final class ScriptCalls {
   private final long time;
   private final ScriptShare share;
   private final KvReader one = new KvReader();
-  private final Key key = new Key();
+
   private boolean hasWritten;
   private boolean strict;
   private boolean selectRefused;
@@ -75,7 +69,12 @@ final class ScriptCalls {
 
   /** The reply to one command, which has at least a name. */
   byte[] call(List<byte[]> words, boolean resp2) {
-    byte[] reply = answer(new Said(words, time, share.random, types, revision6, database, resp2));
+    Words command = new Said(words, time, share.random, types, revision6, database, resp2);
+    byte[] reply = answer(command);
+    if (share.attempt != null) {
+      // A script that probes for a command may catch the error, and do without.
+      return reply[0] == '-' && Missing.isProbedFor(command) ? reply : Attempt.accept(reply);
+    }
     metLimit |= reply[0] == '-' && LIMIT.matcher(new String(reply, ISO_8859_1)).lookingAt();
     return reply;
   }
@@ -102,7 +101,7 @@ final class ScriptCalls {
       selectRefused = false;
       return Resp.OK;
     }
-    if (strict) {
+    if (strict && !(revision6 && Missing.isProbedFor(c))) {
       Missing.refuseCommand(c);
     }
     throw new CommandException(
@@ -112,7 +111,8 @@ final class ScriptCalls {
   private byte[] execute(KvSyntax.Form form, Words command) throws CommandException {
     admit(form, command);
     share.charge(command.is(0, "restore") ? limits.maxValueBytes() : 0); // it may be compressed
-    byte[] payload = Databases.scope(database, form.parser().encode(command, limits));
+    byte[] payload =
+        Databases.scope(database, form.parser().encode(command, share.limitsOfCall(limits)));
     KvCommand.addFlag(payload, KvCommand.REVISED);
     if (reach != null && !command.is(0, "publish")) {
       long unloaded = store.bytes();
@@ -120,13 +120,19 @@ final class ScriptCalls {
       share.loaded(store.bytes() - unloaded);
     }
     one.read(payload);
-    share.charge(payload.length + expectedWork());
+    boolean writes = !one.op().isQuery() && !command.is(0, "publish");
+    if (share.attempt != null) {
+      hasWritten |= writes;
+      return share.attempt.execute(one, time);
+    }
+    share.charge(payload.length + new CommandCost(store, one).expectedWork());
     long before = store.bytes();
     byte[] reply =
         one.op().isQuery()
             ? new Queries(store, one, time).answer()
             : new Commands(store, one, time).apply();
-    hasWritten |= !one.op().isQuery() && !command.is(0, "publish");
+
+    hasWritten |= writes;
     share.done(reply.length + Math.max(0, store.bytes() - before));
     return reply;
   }
@@ -147,48 +153,17 @@ final class ScriptCalls {
     if (form.flags().contains("write") && access == Access.READ) {
       throw new CommandException("ERR Write commands are not allowed from read-only scripts.");
     }
-    if (form.name().equals("publish")) {
+    if (share.attempt == null && form.name().equals("publish")) {
       share.published(command.length(1) + command.length(2));
     }
     if (Command.grows(form.flags(), command)) {
       if (access == Access.SHRINK && !hasWritten) { // as in Redis: never half-way
-        throw CommandException.outOfMemory();
+        throw share.outOfMemory();
       }
-      share.checkGrowth();
+      if (share.attempt == null) {
+        share.checkGrowth();
+      }
     }
-  }
-
-  private long expectedWork() {
-    long slots = (long) WORK_PER_SLOT * Slots.COUNT;
-    return (long) WORK_PER_KEY * one.count()
-        + switch (one.op()) {
-          case KEYS -> slots + walk(store.size());
-          case SCAN -> slots + walk(Math.min(store.size(), one.second()));
-          case FLUSH ->
-              slots
-                  + (one.has(KvCommand.ONE_DATABASE) && store.size(database) < store.size()
-                      ? WORK_PER_KEY * store.size(database)
-                      : 0);
-          case RANDOMKEY -> slots + WORK_PER_KEY * store.hidden();
-          case DBSIZE -> WORK_PER_KEY * store.hidden();
-          case APPEND, SETRANGE, SETBIT, DUMP -> valueBytes(0);
-          case MGET -> IntStream.range(0, one.count()).mapToLong(this::valueBytes).sum();
-          case INCRBYFLOAT -> WORK_PER_DIGIT * (valueBytes(0) + one.length(1));
-          case LCS ->
-              Long.BYTES * Math.min(Lcs.MOST_CELLS, (valueBytes(0) + 1) * (valueBytes(1) + 1));
-          default -> 0;
-        };
-  }
-
-  /** A match takes up to the product of the lengths of pattern and key. */
-  private long walk(long keys) {
-    long pattern = one.count() == 0 ? 0 : one.length(0);
-    return keys * (WORK_PER_KEY + pattern * store.meanKeyBytes());
-  }
-
-  private long valueBytes(int argument) {
-    Entry entry = store.find(one.key(key, argument));
-    return entry != null && entry.content instanceof byte[] value ? value.length : 0;
   }
 
   private record Said(
@@ -220,6 +195,12 @@ final class ScriptCalls {
     @Override
     public void copyTo(int argument, byte[] target, int at) {
       System.arraycopy(words.get(argument), 0, target, at, length(argument));
+    }
+
+    /** No copy: nobody changes the words. */
+    @Override
+    public byte[] bytes(int argument) {
+      return words.get(argument);
     }
 
     @Override

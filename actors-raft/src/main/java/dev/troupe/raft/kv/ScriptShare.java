@@ -5,7 +5,8 @@ import java.util.Random;
 
 /**
  * What the scripts of one entry may use together. A short command can cost the store much time or
- * memory, which the interpreter does not see. So both are bounded here, alike on all members.
+ * memory, which the interpreter does not see. So both are bounded here, alike on all members. From
+ * revision 6 on, the entry's {@link Attempt} does that.
  */
 final class ScriptShare {
 
@@ -15,17 +16,22 @@ final class ScriptShare {
   private static final long MOST_GROWTH = 16L << 20;
   private static final long MOST_PUBLISHED = 4L << 20;
   private static final long WORK_PER_SOURCE_BYTE = 64;
+  private static final long WORK_PER_LOOKED_UP_BYTE = 3;
 
   final Budget interpreter;
   final Random random;
+  final Attempt attempt; // null before revision 6
+  boolean metFullStore;
   private final Store store;
   private long bytesBefore;
   private long work;
   private int refusals;
   private long publishedBytes;
 
-  ScriptShare(Store store, long seed, boolean wide) {
-    this.interpreter = wide ? Budget.wide() : new Budget();
+  ScriptShare(Store store, long seed, boolean wide, Attempt attempt) {
+    this.attempt = attempt;
+    this.interpreter =
+        attempt != null ? Budget.collecting(attempt.memory()) : wide ? Budget.wide() : new Budget();
     this.store = store;
     this.bytesBefore = store.bytes();
     this.random = new Random(seed);
@@ -33,11 +39,25 @@ final class ScriptShare {
 
   /** Counts whether this member has compiled the script before or not. */
   void compile(byte[] source) throws CommandException {
-    charge(WORK_PER_SOURCE_BYTE * source.length);
+    charge((attempt == null ? WORK_PER_SOURCE_BYTE : WORK_PER_LOOKED_UP_BYTE) * source.length);
+  }
+
+  /** A reply that stays inside a script is bounded by the script's memory alone. */
+  KvSettings limitsOfCall(KvSettings limits) {
+    return attempt == null ? limits : limits.withReplyBytes(interpreter.freeBytes());
+  }
+
+  CommandException outOfMemory() {
+    metFullStore = true;
+    return CommandException.outOfMemory();
   }
 
   /** Counts work that is about to be done. */
   void charge(long more) throws CommandException {
+    if (attempt != null) {
+      attempt.charge(more);
+      return;
+    }
     done(more);
     if (work > MOST_WORK) {
       refusals++;
@@ -57,6 +77,9 @@ final class ScriptShare {
   /** Rows that a {@link KvScratch} has fetched are no growth. */
   void loaded(long bytes) {
     bytesBefore += bytes;
+    if (attempt != null) {
+      attempt.loaded(bytes);
+    }
   }
 
   /** More than a part of the {@link Feed} would cost the nodes all their subscribers. */

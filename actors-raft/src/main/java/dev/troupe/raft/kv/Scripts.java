@@ -36,19 +36,40 @@ final class Scripts {
 
   void beginEntry(long entryIndex) {
     index = entryIndex;
+  }
+
+  /** For a command that is an entry by itself. */
+  byte[] apply(Store store, KvReader ask, long time) {
+    return ask.isAttempt()
+        ? Attempt.run(
+            store,
+            ask.memoryBytes(),
+            "script",
+            attempt -> apply(store, ask, time, Long.MAX_VALUE, attempt))
+        : apply(store, ask, time, Long.MAX_VALUE, null);
+  }
+
+  /** True if a script of this entry could not write, because the store is full. */
+  boolean metFullStore() {
+    return share != null && share.metFullStore;
+  }
+
+  /** Lets go of the entry's undo log. */
+  void endEntry() {
     share = null;
   }
 
   /**
    * @param room the largest reply, in bytes
+   * @param attempt null before revision 6
    */
-  byte[] apply(Store store, KvReader ask, long time, long room) {
+  byte[] apply(Store store, KvReader ask, long time, long room, Attempt attempt) {
     if (ask.op() == KvOp.SCRIPT_FLUSH) {
       store.scripts().clear();
       return Resp.OK;
     }
     if (share == null) {
-      share = new ScriptShare(store, 31 * index + time, ask.has(KvCommand.TYPES));
+      share = new ScriptShare(store, 31 * index + time, ask.has(KvCommand.TYPES), attempt);
     }
     try {
       if (ask.op() == KvOp.EVAL) {
@@ -61,7 +82,8 @@ final class Scripts {
       check(source);
       return Resp.bulk(store.scripts().add(source));
     } catch (CommandException e) {
-      return Resp.error(e.getMessage());
+      byte[] error = Resp.error(e.getMessage());
+      return attempt == null ? error : Attempt.accept(error);
     }
   }
 
@@ -106,6 +128,10 @@ final class Scripts {
                         : Resp2.of(calls.call(words, true)),
                 share.interpreter);
     long most = Math.min(room, limits.maxReplyBytes());
+    if (share.attempt != null) {
+      byte[] reply = run.get();
+      return Attempt.accept(reply.length > most ? KvErrors.REPLY_TOO_LARGE : reply);
+    }
     if (ask.has(KvCommand.TYPES)) {
       return wholeOrNot(store, run, calls, most);
     }
@@ -116,7 +142,7 @@ final class Scripts {
   /** Redis has no such limits, so no script expects to be stopped half-way. */
   private byte[] wholeOrNot(Store store, Supplier<byte[]> run, ScriptCalls calls, long mostBytes) {
     int limitsBefore = share.limitsReached();
-    UndoLog log = new UndoLog(store);
+    UndoLog log = new UndoLog(store, false);
     store.logTo(log);
     byte[] reply = run.get();
     store.logTo(null);
@@ -143,7 +169,7 @@ final class Scripts {
   }
 
   /** A script with a shebang has declared what it does, and is refused before it runs. */
-  private static ScriptCalls.Access access(KvReader ask, ScriptEngine.Checked script)
+  private ScriptCalls.Access access(KvReader ask, ScriptEngine.Checked script)
       throws CommandException {
     if (script.noWrites() || ask.has(KvCommand.READ_ONLY) && !script.shebang()) {
       return ScriptCalls.Access.READ;
@@ -154,7 +180,7 @@ final class Scripts {
     }
     boolean full = ask.has(KvCommand.STORE_FULL);
     if (full && script.shebang() && !script.flags().contains("allow-oom")) {
-      throw CommandException.outOfMemory();
+      throw share.outOfMemory();
     }
     return full && !script.shebang() ? ScriptCalls.Access.SHRINK : ScriptCalls.Access.WRITE;
   }

@@ -47,7 +47,7 @@ final class Store {
   private final KeyCounts counts = new KeyCounts();
   private final Feed feed = new Feed();
   private final Effort effort = new Effort();
-  private UndoLog undoLog; // null outside of scripts
+  private UndoLog undoLog; // null outside of scripts and transactions
   private long hiddenUntil = HIDE_NOTHING;
   private long keyBytes;
   private long size;
@@ -188,7 +188,8 @@ final class Store {
     if (isNew && entry != null) {
       noteExpiry(key);
     }
-    if (wakesClients(content, isNew ? null : entry.content)) {
+    if (wakesClients(content, isNew ? null : entry.content)
+        && (undoLog == null || undoLog.needsHint(key))) {
       feed.add(new FeedEvent(key.copy(), null));
     }
     write(key, entry, content, deadline, versions.now());

@@ -3,11 +3,12 @@ package dev.troupe.raft.kv;
 import dev.troupe.raft.kv.SlotTable.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 
 /**
  * EXEC: all commands of a transaction at one place of the log, or, if a watched key has another
  * version than it had, none of them. A command that fails is an error among the replies and stops
- * no other.
+ * no other, unless it ends the {@link Attempt}.
  */
 final class Transaction {
 
@@ -41,7 +42,13 @@ final class Transaction {
         return Resp.NULL;
       }
     }
-    return execute(conditions);
+    return all.isAttempt()
+        ? Attempt.run(
+            store,
+            all.memoryBytes(),
+            "transaction",
+            attempt -> execute(conditions, room -> execute(attempt, room)))
+        : execute(conditions, this::execute);
   }
 
   /** A key and the version that it must have. */
@@ -54,17 +61,36 @@ final class Transaction {
   }
 
   /** The number is the largest reply that is wanted, in bytes; 0 for no limit. */
-  private byte[] execute(int first) {
+  private byte[] execute(int first, LongFunction<byte[]> executor) {
     long room = all.number() == 0 ? Integer.MAX_VALUE / 2 : all.number();
     List<byte[]> replies = new ArrayList<>(all.count() - first);
     for (int i = first; i < all.count(); i++) {
-      byte[] reply = one.read(all, i) ? execute(room) : KvErrors.MALFORMED;
+      byte[] reply = one.read(all, i) ? executor.apply(room) : KvErrors.MALFORMED;
       room -= reply.length;
       replies.add(reply);
     }
     return Resp.array(replies);
   }
 
+  private byte[] execute(Attempt attempt, long room) {
+    KvOp op = one.op();
+    boolean nested = op == KvOp.WATCH || op == KvOp.EXEC || op == KvOp.EXEC_QUERIES;
+    if (nested || (all.op() != KvOp.EXEC && !op.isQuery())) {
+      return KvErrors.MALFORMED;
+    }
+    byte[] reply =
+        Scripts.handles(op)
+            ? scripts.apply(store, one, time, room, attempt)
+            : attempt.execute(one, time);
+    if (scripts.metFullStore()) { // a full Redis refuses the whole transaction too
+      throw new Attempt.Refused(Resp.error(CommandException.outOfMemory().getMessage()));
+    } else if (reply.length > room) {
+      throw new Attempt.Refused(KvErrors.REPLY_TOO_LARGE);
+    }
+    return reply;
+  }
+
+  /** Before revision 6 a refused command fails alone. */
   private byte[] execute(long room) {
     switch (one.op()) {
       case WATCH, EXEC, EXEC_QUERIES:
@@ -89,7 +115,7 @@ final class Transaction {
       return KvErrors.MALFORMED;
     }
     if (Scripts.handles(one.op())) {
-      return scripts.apply(store, one, time, room);
+      return scripts.apply(store, one, time, room, null);
     }
     if (one.count() > 0 && one.isBulky()) {
       Entry entry = store.find(one.key(key, 0));

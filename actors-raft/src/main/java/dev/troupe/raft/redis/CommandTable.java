@@ -168,6 +168,7 @@ final class CommandTable {
   private static CommandSpec admitted(RedisConnection connection, RespCommand command)
       throws CommandException {
     if (command.refusal() != null) {
+      connection.transaction().noteScript(command.refusedScript());
       connection.transaction().refuseWatch(command.isRefusedWatch());
       throw new CommandException(command.refusal());
     }
@@ -247,8 +248,8 @@ final class CommandTable {
     if (op == KvOp.EVAL && command.hasTypes()) {
       KvCommand.addFlag(payload, KvCommand.TYPES);
     }
-    if ((op == KvOp.EVAL || op == KvOp.SCRIPT_LOAD) && command.hasRevision6()) {
-      KvCommand.addFlag(payload, KvCommand.REVISION_6);
+    if (op == KvOp.EVAL && command.hasRevision6()) {
+      payload = KvCommand.ofRevision6(payload, front.memoryOfEntry());
     }
     if (op == KvOp.COLLECTION_WRITE && spec.name().equals("publish")) {
       payload = Subscriptions.withReceivers(front, payload);

@@ -29,7 +29,7 @@ final class Failures {
     put(
         CallFailure.EARLIER_CALL_FAILED,
         "TRYAGAIN an earlier command of this connection was not executed, so this was not either");
-    put(CallFailure.TOO_LARGE, "ERR the command is larger than the group takes; not executed");
+    put(CallFailure.TOO_LARGE, "TOOLARGE the command is larger than the group takes; not executed");
     put(CallFailure.SESSION_EXPIRED, "SESSIONEXPIRED the session is unknown or has expired");
     put(CallFailure.NO_SUCH_SESSION, "NOSESSION there is no session of this name");
     put(CallFailure.QUERY_FAILED, "ERR the store could not answer; its log says why");

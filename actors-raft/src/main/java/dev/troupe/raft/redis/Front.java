@@ -41,11 +41,14 @@ final class Front {
 
   static final Census NO_PEERS = question -> CompletableFuture.completedFuture(List.of());
 
+  private static final long SHARE_OF_HEAP = Runtime.getRuntime().maxMemory() / 4;
+
   final GroupClient group;
   final RedisSettings settings;
   final KvSettings limits;
   final KvUsage usage;
   final Budget budget;
+  final RefusalLog refusals;
 
   final AtomicLong lastClientId = new AtomicLong();
   final Map<Long, ClientState> connected = new ConcurrentSkipListMap<>();
@@ -95,6 +98,7 @@ final class Front {
     this.settings = settings;
     this.limits = limits;
     this.usage = usage;
+    this.refusals = new RefusalLog(usage.refusals());
     this.stats = new Stats(usage);
     this.status = status;
     this.removed = removed;
@@ -163,6 +167,15 @@ final class Front {
 
   long maxBytes() {
     return usage.maxBytes(limits.maxBytes());
+  }
+
+  /** The memory that one script or transaction may take at each member. */
+  long memoryOfEntry() {
+    return status().isPresent() ? Math.min(maxBytes(), SHARE_OF_HEAP) : maxBytes();
+  }
+
+  boolean hasRevision6() {
+    return revision() >= 6;
   }
 
   /** The revision of commands that all members are known to apply. */

@@ -116,6 +116,7 @@ final class InfoSections {
     line("pubsub_channels", front.topics().channels());
     line("pubsub_patterns", front.topics().patterns());
     line("total_error_replies", stats.errors);
+    line("troupe_limit_refusals", front.usage.refusals());
     line("troupe_bytes_in_flight", front.budget.used());
   }
 

@@ -294,7 +294,7 @@ final class Pipeline {
       return null;
     }
     owed.remove();
-    call.request().answered(reply, settings.requestTimeout().toNanos() - call.timeLeft(0));
+    reply = call.request().answered(reply, settings.requestTimeout().toNanos() - call.timeLeft(0));
     return silent ? NO_REPLY : reply;
   }
 

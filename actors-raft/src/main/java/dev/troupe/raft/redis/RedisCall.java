@@ -60,6 +60,11 @@ final class RedisCall extends Call implements Pipeline.Owed, OfSlots {
   }
 
   @Override
+  public boolean mayBeLarge() {
+    return request.mayBeLarge;
+  }
+
+  @Override
   public IntPredicate slots() {
     return request.slots();
   }

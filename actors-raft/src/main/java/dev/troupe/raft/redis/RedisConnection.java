@@ -107,10 +107,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   }
 
   /** Adds a reply in the place of the command that is being executed. */
-  void reply(byte[] resp3) {
+  void reply(byte[] answer) {
+    byte[] resp3 = noted(answer);
     if (client.wantsReply()) {
       pipeline.add(client.isResp2() ? Resp2.of(resp3) : resp3);
     }
+  }
+
+  private byte[] noted(byte[] reply) {
+    return front.refusals.note(reply, client.address);
   }
 
   /** Adds a message for a subscriber, which CLIENT REPLY does not silence. */
@@ -134,7 +139,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     if (!client.wantsReply()) {
       request.silence();
     }
-    request.countIn(executing);
+    request.countIn(executing, this::noted);
+    request.mayBeLarge = front.hasRevision6();
     pipeline.add(request);
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp2;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 
 /** A command of a client that the group must answer. */
 final class Request implements Pipeline.Item {
@@ -40,6 +41,10 @@ final class Request implements Pipeline.Item {
   private boolean resp2;
   private boolean silent;
   private Stats.OfCommand stats;
+  private UnaryOperator<byte[]> refusals = UnaryOperator.identity();
+
+  /** See {@link Call#mayBeLarge}; to be said before it is submitted. */
+  boolean mayBeLarge;
 
   private Request(
       byte[] payload,
@@ -142,15 +147,17 @@ final class Request implements Pipeline.Item {
     return payload.length + held;
   }
 
-  void countIn(Stats.OfCommand ofCommand) {
+  void countIn(Stats.OfCommand ofCommand, UnaryOperator<byte[]> refusalLog) {
+    refusals = refusalLog;
     stats = ofCommand;
   }
 
-  /** The client gets this reply, so long after the command was decoded. */
-  void answered(byte[] reply, long nanos) {
+  /** Counts a reply that comes so long after its command, and returns it as the client gets it. */
+  byte[] answered(byte[] reply, long nanos) {
     if (stats != null) {
       stats.answered(reply, nanos);
     }
+    return refusals.apply(reply);
   }
 
   /** Has its reply in version 2 of the protocol; to be said before it is submitted. */

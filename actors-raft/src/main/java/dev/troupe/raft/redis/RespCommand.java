@@ -25,6 +25,7 @@ final class RespCommand implements Words {
   private int[] lengths = new int[4];
   private String refusal;
   private boolean refusedWatch;
+  private byte[] refusedScript;
   private int revision;
   private int database;
   private boolean resp2;
@@ -37,6 +38,7 @@ final class RespCommand implements Words {
     count = 0;
     refusal = null;
     refusedWatch = false;
+    refusedScript = null;
   }
 
   /** The buffer has moved while the command was incomplete. */
@@ -59,6 +61,7 @@ final class RespCommand implements Words {
     if (refusal == null) {
       refusal = error;
       refusedWatch = count > 0 && is(0, "watch");
+      refusedScript = count > 1 && is(0, "eval") ? bytes(1) : null;
     }
     count = 0;
   }
@@ -71,6 +74,11 @@ final class RespCommand implements Words {
   /** True if the command was a WATCH, and is refused: EXEC behind it must not go on. */
   boolean isRefusedWatch() {
     return refusedWatch;
+  }
+
+  /** The source of a refused EVAL, or null. */
+  byte[] refusedScript() {
+    return refusedScript;
   }
 
   /** Says how its connection stands. */

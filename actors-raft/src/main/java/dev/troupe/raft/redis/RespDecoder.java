@@ -19,6 +19,9 @@ final class RespDecoder {
   private static final int MAX_HEADER = 32;
   private static final int NONE = -1;
 
+  /** Spare room counts towards the bytes in flight, so a large buffer does not double. */
+  private static final int MOST_GROWTH = 4 << 20;
+
   private final KvSettings limits;
   private final int maxInlineBytes;
   private final ByteBufAllocator allocator;
@@ -132,7 +135,8 @@ final class RespDecoder {
   private void append(ByteBuf bytes) {
     try {
       if (in.maxFastWritableBytes() < bytes.readableBytes() || in.refCnt() > 1 || in.isReadOnly()) {
-        move(Math.max(2 * in.readableBytes(), in.readableBytes() + bytes.readableBytes()));
+        int growth = Math.min(in.readableBytes(), MOST_GROWTH);
+        move(in.readableBytes() + Math.max(growth, bytes.readableBytes()));
       }
       in.writeBytes(bytes);
     } finally {

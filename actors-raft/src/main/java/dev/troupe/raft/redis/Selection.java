@@ -66,7 +66,7 @@ final class Selection {
     } else if (wanted != queued && transaction.isWatching()) {
       // The commands behind EXEC are decoded before it is known whether it ran.
       throw CommandException.refusal(
-          "ERR a transaction that watches keys cannot select another database");
+          "UNSUPPORTED a transaction that watches keys cannot select another database");
     }
     queued = wanted;
   }

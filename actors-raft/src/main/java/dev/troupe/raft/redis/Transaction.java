@@ -6,11 +6,13 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvWatch;
 import dev.troupe.raft.kv.Limits;
+import dev.troupe.raft.kv.UnloadedScripts;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a connection watches, and what it has queued since MULTI. Nothing of it is in the group:
@@ -24,8 +26,9 @@ final class Transaction {
 
   private final Front front;
   private final Map<ByteBuffer, byte[]> watched = new LinkedHashMap<>(); // key to version
-  private final List<byte[]> commands = new ArrayList<>(0);
-  private final List<byte[]> known = new ArrayList<>(0); // replies; null for what the group says
+  private List<byte[]> commands = new ArrayList<>(0);
+  private List<byte[]> known = new ArrayList<>(0); // replies; null for what the group says
+  private final UnloadedScripts scripts = new UnloadedScripts();
   private int watches; // that were asked for
   private int watchesAnswered;
   private boolean open;
@@ -71,13 +74,21 @@ final class Transaction {
    * @param growing whether it may make the store grow
    */
   void queue(Request request, boolean growing) throws CommandException {
+    byte[] payload = scripts.queue(request.payload);
     if (!spoiled) {
-      reserve(request.payload.length);
-      commands.add(request.payload);
+      reserve(payload.length);
+      commands.add(payload);
       known.add(null);
       changes |= !request.query;
       bulky |= request.bulky;
       mayGrow |= growing;
+    }
+  }
+
+  /** Takes the source of a refused EVAL, or null. */
+  void noteScript(byte[] source) {
+    if (source != null) {
+      scripts.add(source);
     }
   }
 
@@ -181,12 +192,25 @@ final class Transaction {
       KvOp op = changes ? KvOp.EXEC : KvOp.EXEC_QUERIES;
       byte[] payload =
           KvCommand.encode(op, 0, front.limits.maxReplyBytes(), watched.size(), arguments);
+      if (front.hasRevision6()) {
+        payload = KvCommand.ofRevision6(payload, front.memoryOfEntry());
+      }
       int held = known.stream().mapToInt(reply -> reply == null ? 0 : reply.length).sum();
-      return Request.transaction(
-          op, front.revised(payload), held, bulky, ExecReply.of(known, inResp2));
+      return Request.transaction(op, front.revised(payload), held, bulky, rendering(inResp2));
     } finally {
       clear();
     }
+  }
+
+  private Request.Rendering rendering(boolean inResp2) {
+    ExecReply merging = ExecReply.of(known, inResp2);
+    Set<String> sent = scripts.endTransaction();
+    return reply -> {
+      if (reply[0] == '*') {
+        scripts.loaded(sent);
+      }
+      return merging.render(reply);
+    };
   }
 
   private void check() throws CommandException {
@@ -228,6 +252,7 @@ final class Transaction {
   void clear() {
     open = false;
     spoiled = false;
+    scripts.endTransaction();
     forgetCommands();
     unwatch();
   }
@@ -237,8 +262,8 @@ final class Transaction {
     for (byte[] reply : known) {
       size += reply == null ? 0 : reply.length + OVERHEAD;
     }
-    commands.clear();
-    known.clear();
+    commands = new ArrayList<>(0); // a cleared list would keep its size
+    known = new ArrayList<>(0);
     changes = false;
     mayGrow = false;
     bulky = false;

@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.Refusals;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.redis.CommandSpec.Immediate;
 import dev.troupe.raft.redis.CommandSpec.OnKeys;
@@ -110,10 +111,10 @@ final class TransactionCommands {
         transaction.queue(Resp.OK); // EXEC ends all watching anyway
       } else {
         throw CommandException.refusal(
-            "ERR '" + spec.name() + "' is not allowed inside a transaction");
+            "UNSUPPORTED '" + spec.name() + "' is not allowed inside a transaction");
       }
     } catch (CommandException e) {
-      if (e.isRefusal()) {
+      if (e.isRefusal() || Refusals.isRefusal(Resp.error(e.getMessage()))) {
         throw e;
       }
       transaction.queue(Resp.error(e.getMessage()));

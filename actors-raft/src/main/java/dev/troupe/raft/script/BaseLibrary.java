@@ -113,6 +113,7 @@ final class BaseLibrary {
 
   private static Object loadString(Args a) {
     String source = a.string(1);
+    a.budget().allocateCode(source.length());
     try {
       return Closure.ofChunk(Code.compile(source, "[string]", a.budget()), a.run().globals());
     } catch (ScriptError e) {

@@ -14,8 +14,21 @@ public final class Budget {
   private static final long WIDE_STEPS = 5_000_000;
   private static final long WIDE_BYTES = 64 << 20;
 
+  // From revision 6 on, data earns a script more steps. So a mere loop ends early.
+  private static final long FIRST_STEPS = 100_000_000;
+  private static final long MOST_STEPS = 600_000_000;
+  private static final int STEPS_PER_CALL = 2_000;
+  private static final int STEPS_PER_DATA_BYTE = 16;
+
+  /** To build a string takes up to three times its size. */
+  private static final int LONGEST_STRING = 32 << 20;
+
+  private static final int MOST_COMPILED = 500;
+
   /** Bounds every recursion, so that a script never reaches the end of the thread's stack. */
   static final int DEPTH = 200;
+
+  static final int STRING_OVERHEAD = 40;
 
   private static final int BYTES_PER_STEP = 32;
 
@@ -31,11 +44,15 @@ public final class Budget {
   /** The scripts whose compilation is paid for, by their source. */
   final Map<String, Script> compiled = new HashMap<>();
 
-  private final long mostSteps;
+  private long mostSteps;
   private final long mostBytes;
   private int exceeded;
   private long steps;
   private long bytes;
+  private boolean collects;
+  private long liveBytes;
+  private long codeBytes;
+  private long collectAt = Long.MAX_VALUE;
 
   /** A full budget, for one thread. */
   public Budget() {
@@ -51,6 +68,64 @@ public final class Budget {
   @InternalApi
   public static Budget wide() {
     return new Budget(WIDE_STEPS, WIDE_BYTES);
+  }
+
+  /** The budget from revision 6 on, in which each script may hold so many bytes at a time. */
+  @InternalApi
+  public static Budget collecting(long mostBytes) {
+    Budget budget = new Budget(FIRST_STEPS, mostBytes);
+    budget.collects = true;
+    return budget;
+  }
+
+  /** The memory that the running script did not hold when that was last measured. */
+  @InternalApi
+  public long freeBytes() {
+    return mostBytes - liveBytes;
+  }
+
+  /** A script, or one of its commands, begins with or returns so many bytes. */
+  void earn(long dataBytes) {
+    if (collects) {
+      mostSteps =
+          Math.min(MOST_STEPS, mostSteps + STEPS_PER_CALL + STEPS_PER_DATA_BYTE * dataBytes);
+    }
+  }
+
+  /** The values of the script before are garbage. */
+  void beginRun() {
+    codeBytes = 0;
+    if (collects) collected(0);
+  }
+
+  /** Pays for finding a script by its source, unless the store does. */
+  void lookUp(int sourceBytes) {
+    if (!collects) scan(sourceBytes);
+    else if (compiled.size() > MOST_COMPILED) compiled.clear();
+  }
+
+  boolean wantsCollection() {
+    return bytes > collectAt;
+  }
+
+  /** Gives back all memory but what {@link LiveValues} has found. */
+  void collected(long found) {
+    liveBytes = bytes = Math.min(bytes, found + codeBytes);
+    collectAt = bytes + Math.max(mostBytes / 64, freeBytes() / 8);
+  }
+
+  /** Pays for code that a script compiles, until the script ends. */
+  void allocateCode(int sourceBytes) {
+    if (collects) {
+      long size = 1024 + 16L * sourceBytes;
+      codeBytes += size;
+      allocate(size);
+    }
+  }
+
+  void checkLength(long length) {
+    if (collects && length > LONGEST_STRING)
+      throw new Exceeded(LONGEST_STRING + " bytes in a string");
   }
 
   /** How many scripts a limit has ended. */
@@ -73,7 +148,7 @@ public final class Budget {
     if (steps > mostSteps) throw new Exceeded(mostSteps + " steps");
   }
 
-  /** Pays for memory. Garbage is not given back: collectors differ between replicas. */
+  /** Pays for memory. The JVM's collector gives nothing back, as it differs between replicas. */
   void allocate(long count) {
     bytes += count;
     if (bytes > mostBytes) throw new Exceeded(mostBytes + " bytes of memory");
@@ -91,7 +166,8 @@ public final class Budget {
   }
 
   void allocateString(long length) {
-    allocate(40 + length);
+    checkLength(length);
+    allocate(STRING_OVERHEAD + length);
   }
 
   String substring(String text, int from, int to) {

@@ -13,12 +13,14 @@ final class Buffer {
   Buffer add(String part) {
     budget.steps(1);
     budget.allocate(part.length());
+    budget.checkLength((long) text.length() + part.length());
     text.append(part);
     return this;
   }
 
   Buffer addByte(int value) {
     budget.steps(1);
+    budget.checkLength(text.length() + 1L);
     text.append((char) (value & 0xff));
     return this;
   }

@@ -1,9 +1,9 @@
 package dev.troupe.raft.script;
 
 /** A function written in Lua, with the variables that it captured. */
-final class Closure {
+final class Closure implements LiveValues.Holder {
   /** A captured variable: a register of a frame, until its block ends. */
-  static final class Upvalue {
+  static final class Upvalue implements LiveValues.Holder {
     private Object[] slots;
     private int index;
 
@@ -20,7 +20,13 @@ final class Closure {
       slots[index] = value;
     }
 
+    @Override
+    public void showTo(LiveValues live) {
+      live.addRegisters(slots);
+    }
+
     void close() {
+
       slots = new Object[] {get()};
       index = 0;
     }
@@ -36,5 +42,10 @@ final class Closure {
 
   static Closure ofChunk(Code code, Table globals) {
     return new Closure(code, new Upvalue(new Object[] {globals}, 0));
+  }
+
+  @Override
+  public void showTo(LiveValues live) {
+    live.addAll(upvalues);
   }
 }

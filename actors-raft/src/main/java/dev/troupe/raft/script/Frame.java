@@ -8,7 +8,7 @@ import org.luaj.vm2.Prototype;
 import org.luaj.vm2.Upvaldesc;
 
 /** One call of a Lua function. It executes LuaJ's instructions, which are those of Lua 5.2. */
-final class Frame {
+final class Frame implements LiveValues.Holder {
   private final Run run;
   private final Budget budget;
   private final Operators operators;
@@ -53,6 +53,7 @@ final class Frame {
     Object[] results = null;
     while (results == null) {
       budget.steps(1);
+      if (budget.wantsCollection()) run.collect();
       results = step(instructions[pc++]);
     }
     return results;
@@ -242,5 +243,13 @@ final class Frame {
         return code.describe(operand, pc - 1, budget);
     }
     return null;
+  }
+
+  @Override
+  public void showTo(LiveValues live) {
+    live.addRegisters(registers);
+    live.addAll(varargs);
+    live.addAll(upvalues);
+    if (openResults != null) live.addAll(openResults);
   }
 }

@@ -1,20 +1,26 @@
 package dev.troupe.raft.script;
 
+import java.nio.charset.StandardCharsets;
+
 /** Turns the reply of a command into a Lua value, by Redis' rules. */
 final class ReplyReader {
-  private final Cursor in;
+  private final byte[] reply;
   private final Budget budget;
+  private int at;
 
   ReplyReader(byte[] reply, Budget budget) {
-    budget.allocateString(reply.length);
-    this.in = new Cursor(Values.text(reply));
+    budget.earn(reply.length);
+    budget.allocate((long) Budget.STRING_OVERHEAD + reply.length);
+    this.reply = reply;
     this.budget = budget;
   }
 
   Object read() {
     budget.steps(8);
-    int type = in.next();
-    String line = take(in.text.indexOf('\r', in.at) - in.at);
+    int type = reply[at++];
+    int end = at;
+    while (reply[end] != '\r') end++;
+    String line = take(end - at);
     return switch (type) {
       case '+' -> Table.of("ok", line, budget);
       case '-' -> Table.of("err", line, budget);
@@ -33,8 +39,8 @@ final class ReplyReader {
   }
 
   private String take(int length) {
-    String text = in.text.substring(in.at, in.at + length);
-    in.at += length + 2;
+    String text = new String(reply, at, length, StandardCharsets.ISO_8859_1);
+    at += length + 2;
     return text;
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.raft.script;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -29,6 +30,7 @@ final class Run {
 
   private final Map<Object, Integer> addresses = new HashMap<>();
   private Table globals;
+  private int protectedCalls;
 
   Run(Budget budget, long seed, ScriptEngine.Commands commands) {
     this.budget = budget;
@@ -43,6 +45,7 @@ final class Run {
 
   byte[] reply(Script script, List<byte[]> keys, List<byte[]> args, int protocol) {
     try {
+      budget.beginRun();
       globals = BaseLibrary.globals(list(keys), list(args), budget);
       try {
         Object result = callForOne(Closure.ofChunk(script.code(), globals));
@@ -62,7 +65,24 @@ final class Run {
     }
   }
 
+  /**
+   * Gives garbage back to the budget, unless a builtin such as {@code gsub} holds unseen values.
+   */
+  void collect() {
+    budget.scan(stack.size());
+    if (Collections.frequency(stack, null) > protectedCalls) {
+      budget.collected(Integer.MAX_VALUE);
+      return;
+    }
+    LiveValues live = new LiveValues(budget);
+    live.add(globals);
+    stack.forEach(live::add);
+    addresses.keySet().forEach(live::add);
+    budget.collected(live.measure());
+  }
+
   private Table list(List<byte[]> items) {
+    budget.earn(items.stream().mapToLong(item -> item.length).sum());
     Table table = new Table(budget);
     for (byte[] item : items) {
       budget.allocateString(item.length);
@@ -119,12 +139,15 @@ final class Run {
   /** Returns true and the results, or false and the error. */
   Object[] protectedCall(Object function, Object[] args) {
     int depth = stack.size();
+    protectedCalls++;
     try {
       return prepend(true, call(function, args));
     } catch (ScriptError e) {
       Object error = caught(e, depth);
       stack.subList(depth, stack.size()).clear();
       return Values.several(false, error);
+    } finally {
+      protectedCalls--;
     }
   }
 

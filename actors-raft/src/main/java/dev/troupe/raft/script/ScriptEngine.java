@@ -98,7 +98,7 @@ public final class ScriptEngine {
   private Script compiled(byte[] source, Budget budget) {
     if (source.length > Script.MAX_BYTES) return Script.TOO_LONG;
     try {
-      budget.scan(source.length);
+      budget.lookUp(source.length);
       String text = Values.text(source);
       Script script = budget.compiled.get(text);
       if (script == null) {

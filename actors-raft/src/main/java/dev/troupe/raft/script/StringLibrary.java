@@ -113,7 +113,9 @@ final class StringLibrary {
     a.budget().allocate(400);
     PatternMatcher matcher = new PatternMatcher(a.string(1), a.string(2), false, a.budget());
     return new Builtin(
-        "gmatch", unused -> matcher.findNext() ? matcher.capturesOrMatch() : Values.NONE);
+        "gmatch",
+        unused -> matcher.findNext() ? matcher.capturesOrMatch() : Values.NONE,
+        a.values());
   }
 
   private static Object substitute(Args a) {

@@ -10,8 +10,11 @@ import java.util.Map;
  * A Lua table. Its order is that of the keys 1 to n, then of the other keys as they were first set:
  * no hash code shows. Reading changes nothing, so threads share the frozen libraries.
  */
-final class Table {
+final class Table implements LiveValues.Holder {
   static final String READ_ONLY = "Attempt to modify a readonly table";
+
+  private static final int ENTRY_BYTES = 112;
+  private static final int MAP_BYTES = 128;
 
   /**
    * A key outside the array. It stays when its value is removed, as a traversal may stand on it.
@@ -191,7 +194,7 @@ final class Table {
     Entry entry = entry(key, budget);
     if (entry == null) {
       if (value == null) return;
-      budget.allocate(112);
+      budget.allocate(ENTRY_BYTES);
       if (key instanceof String text) budget.scan(text.length());
       entry = new Entry();
       entry.key = normal(key);
@@ -211,7 +214,19 @@ final class Table {
 
   private static Map<Object, Entry> orNew(Map<Object, Entry> map, Budget budget) {
     if (map != null) return map;
-    budget.allocate(128);
+    budget.allocate(MAP_BYTES);
     return new HashMap<>();
+  }
+
+  @Override
+  public void showTo(LiveValues live) {
+    live.add(metatable);
+    live.addAll(array);
+    live.addBytes(first == null ? 0 : MAP_BYTES);
+    for (Entry entry = first; entry != null; entry = entry.next) {
+      live.addBytes(ENTRY_BYTES / 2); // the other half stands for its key and value
+      live.add(entry.key);
+      live.add(entry.value);
+    }
   }
 }

@@ -87,9 +87,9 @@ class BadInputTest {
       assertThat(client.reply()).contains("troupe.kv.max-value-bytes");
       client.send(RawClient.encode("SET", "x".repeat(65_537), "1"));
       assertThat(client.reply())
-          .isEqualTo("-ERR the key is over the limit troupe.kv.max-key-bytes = 65536");
+          .isEqualTo("-TOOLARGE the key is over the limit troupe.kv.max-key-bytes = 65536");
       assertThat(client.ask("GET a")).isEqualTo("1");
-      assertThat(warnings()).isEmpty();
+      assertThat(warnings()).hasSize(3);
     }
   }
 
@@ -217,7 +217,7 @@ class BadInputTest {
     "NO_LEADER,-CLUSTERDOWN",
     "BUSY,-BUSY",
     "EARLIER_CALL_FAILED,-TRYAGAIN",
-    "TOO_LARGE,-ERR the command is larger",
+    "TOO_LARGE,-TOOLARGE the command is larger",
     "SESSION_EXPIRED,-SESSIONEXPIRED",
     "NO_SUCH_SESSION,-NOSESSION",
     "REPLY_FORGOTTEN,-REPLYFORGOTTEN"
@@ -229,7 +229,8 @@ class BadInputTest {
       assertThat(client.ask("PING")).isEqualTo("+PONG");
       redis.group.fail(call -> null);
       assertThat(client.ask("SET b 1")).isEqualTo("+OK");
-      assertThat(warnings()).isEmpty();
+      boolean ofLimit = failure == CallFailure.BUSY || failure == CallFailure.TOO_LARGE;
+      assertThat(warnings()).hasSize(ofLimit ? 1 : 0);
     }
   }
 

@@ -60,7 +60,8 @@ class ScriptCommandsTest {
   }
 
   @Test
-  void shortCommandsCannotTakeAllMemoryOrTime() {
+  void shortCommandsCannotTakeAllMemoryOrTimeInRevision5() {
+    redis.revision = 5;
     assertThat(ask("EVAL", "for i=1,99 do redis.call('setrange',i,1000000,'x') end", "0"))
         .contains("may add at most");
     ask("SETRANGE", "1", "1000000", "x");
@@ -70,7 +71,8 @@ class ScriptCommandsTest {
   }
 
   @Test
-  void aTransactionCannotCompileWithoutLimit() {
+  void aTransactionCannotCompileWithoutLimitInRevision5() {
+    redis.revision = 5;
     String costly = "return a" + " or a".repeat(2000);
     client.ask("MULTI");
     IntStream.range(0, 20).forEach(i -> ask("SCRIPT", "LOAD", costly + " ".repeat(i)));

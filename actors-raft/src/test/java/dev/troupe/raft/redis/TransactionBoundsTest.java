@@ -42,7 +42,11 @@ class TransactionBoundsTest {
       client.commands("MULTI", "SET a 1", "KEYS *", "EXEC", "KEYS *");
       assertThat(client.replies(5))
           .containsExactly(
-              "+OK", "+QUEUED", "-ERR 'keys' is not allowed inside a transaction", ABORTED, "[]");
+              "+OK",
+              "+QUEUED",
+              "-UNSUPPORTED 'keys' is not allowed inside a transaction",
+              ABORTED,
+              "[]");
       client.commands("TROUPE.SESSION s", "TROUPE.DO 1 KEYS *", "TROUPE.DO 1 SET a 1", "KEYS *");
       assertThat(client.replies(4).subList(1, 4))
           .containsExactly(
@@ -109,13 +113,12 @@ class TransactionBoundsTest {
         client.commands("MULTI", "SET b 1", large, "EXEC", "GET b");
         List<String> replies = client.replies(5);
         assertThat(replies.get(2))
-            .matches("-(ERR the key|TOOLARGE the command) is over the limit troupe.kv.*");
+            .matches("-TOOLARGE the (key|command) is over the limit troupe.kv.*");
         assertThat(replies.get(3)).isEqualTo(ABORTED);
         assertThat(replies.get(4)).isEqualTo("nil");
       }
       for (String key : List.of("12345678901", "x".repeat(21))) {
-        assertThat(client.ask("WATCH a " + key))
-            .matches("-(ERR the key|TOOLARGE the command) is over.*");
+        assertThat(client.ask("WATCH a " + key)).matches("-TOOLARGE the (key|command) is over.*");
         assertThat(client.commands("MULTI", "SET b 1", "EXEC").replies(3))
             .last()
             .isEqualTo("-EXECABORT Transaction discarded because a WATCH before it failed.");

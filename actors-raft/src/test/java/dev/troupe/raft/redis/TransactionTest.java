@@ -185,7 +185,7 @@ class TransactionTest {
     String name = command.split(" ")[0].toLowerCase(java.util.Locale.ROOT);
     client.ask("MULTI");
     assertThat(client.ask(command))
-        .isEqualTo("-ERR '" + name + "' is not allowed inside a transaction");
+        .isEqualTo("-UNSUPPORTED '" + name + "' is not allowed inside a transaction");
     assertThat(client.ask("SET a 1")).isEqualTo("+QUEUED");
     assertThat(client.ask("EXEC")).startsWith("-EXECABORT");
     assertThat(client.ask("GET a")).isEqualTo("nil");
@@ -264,10 +264,10 @@ class TransactionTest {
     try (Redis small = Redis.start("troupe.kv.max-reply-bytes = 1000");
         RawClient mine = small.connect()) {
       mine.ask("SET a " + "x".repeat(600));
-      String tooLarge = "-ERR the reply would be larger than troupe.kv.max-reply-bytes";
+      String tooLarge = "-TOOLARGE the reply would be larger than troupe.kv.max-reply-bytes";
       mine.commands("MULTI", "GET a", "GET a", "SET b 1", "EXEC");
       List<String> replies = mine.replies(5);
-      assertThat(replies.get(4)).isEqualTo("[" + "x".repeat(600) + ", " + tooLarge + ", +OK]");
+      assertThat(replies.get(4)).isEqualTo(tooLarge + " (the transaction is undone)");
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.redis.RedisServer;
 import dev.troupe.shards.StoreNode;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.ChannelPipeline;
@@ -168,6 +169,9 @@ public final class StoreService implements DeclaredService {
               this.store,
               of -> of.client().placement().transfers().size())
           .description("Shards that still have to move to another group")
+          .register(registry);
+      FunctionCounter.builder("troupe.store.refusals", this.store, StoreNode::refusals)
+          .description("Commands that this node has refused for a limit")
           .register(registry);
       Gauge.builder("troupe.shards.moves", this.store, of -> of.client().hosting().moving().size())
           .description("Groups whose members still have to move to other nodes")

@@ -181,7 +181,7 @@ class NodeSettingsTest {
   @ValueSource(
       strings = {
         "troupe.redis.max-connections = 0",
-        "troupe.kv.max-command-bytes = 2 MiB",
+        "troupe.kv.max-value-bytes = 2 MiB",
         "troupe.raft.max-pending-reads = many",
         "troupe.journal.segment-bytes = 1",
         "troupe.node.redis-tls.required = on",

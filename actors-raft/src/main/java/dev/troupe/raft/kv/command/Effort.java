@@ -5,13 +5,15 @@ import dev.troupe.raft.kv.value.Element;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * Bounds the work of one log entry on collections, so that no command holds up its group for an
- * election timeout. It counts and does not time, because all members must refuse the same commands.
+ * Bounds the work of one log entry on collections, during which all other clients wait. It counts
+ * and does not time, because all members must refuse the same commands.
  */
 @InternalApi
 public final class Effort {
   /** The unit is a look at one element, which takes up to about 30 ns. */
-  private static final long MOST = 6_000_000;
+  private static final long MOST = 200_000_000;
+
+  private static final long MOST_BEFORE_REVISION_6 = 6_000_000;
 
   static final int LOOKUP = 15;
   static final int CHANGE = 30;
@@ -19,6 +21,7 @@ public final class Effort {
   /** To hash so many bytes of a name takes one unit. */
   private static final int BYTES_PER_UNIT = 16;
 
+  private long most = MOST_BEFORE_REVISION_6;
   private long spent;
 
   /** The work of one step, such as {@link #LOOKUP}, that reads the name of a stored member. */
@@ -26,16 +29,21 @@ public final class Effort {
     return (long) step + member.name().length / BYTES_PER_UNIT;
   }
 
-  public void reset() {
+  public void reset(boolean revision6) {
+    most = revision6 ? MOST : MOST_BEFORE_REVISION_6;
     spent = 0;
   }
 
   /** Counts work that is about to be done. Refused work is not counted. */
   public void charge(long units) throws CommandException {
-    if (units < 0 || units > MOST - spent) {
+    require(units);
+    spent += units;
+  }
+
+  void require(long units) throws CommandException {
+    if (units < 0 || units > most - spent) {
       throw CommandException.refusal(
           "TOOLARGE the command would hold up the store for too long; take fewer elements at a time; not executed");
     }
-    spent += units;
   }
 }

@@ -79,6 +79,10 @@ public final class Execution extends WordList {
     keyspace.effort().charge(units);
   }
 
+  void requireEffort(long units) throws CommandException {
+    keyspace.effort().require(units);
+  }
+
   /** Charges for so many times the work, and cannot overflow. */
   void charge(long times, int units) throws CommandException {
     charge(Math.min(times, Integer.MAX_VALUE) * units);

@@ -34,6 +34,9 @@ public record Invocation(
   /** The flag of a command that a full store refuses. */
   public static final int GROWS = 1 << 2;
 
+  /** The flag of a command whose work may grow with its collections. */
+  public static final int UNBOUNDED = 1 << 3;
+
   /** Checks what a client or script has said against the limits. */
   public static Invocation of(Command command, Words c, KvSettings limits) throws CommandException {
     if (!command.isServedTo(c)) {
@@ -75,10 +78,19 @@ public record Invocation(
         KvCommand.REVISED
             | (resp2 ? RESP2 : 0)
             | (revision6 ? KvCommand.REVISION_6 : 0)
+            | (revision6 && isUnbounded() ? UNBOUNDED : 0)
             | (command.has(Command.Trait.BULKY) ? BULKY : 0)
             | (Command.grows(command.flags(), new WordList(words)) ? GROWS : 0);
     KvOp op = command.writes() ? KvOp.COLLECTION_WRITE : KvOp.COLLECTION_QUERY;
     return KvCommand.encode(op, flags, room, extra, words.toArray(byte[][]::new));
+  }
+
+  /** Redis calls a pop fast, whatever its count. */
+  private boolean isUnbounded() {
+    boolean takesOne =
+        command.has(Command.Trait.MOVES) || command.keys().equals(KeySpec.BEFORE_TIMEOUT);
+    boolean counted = command.has(Command.Trait.BULKY) && command.arity() < 0 && words.size() > 2;
+    return !takesOne && (counted || !command.flags().contains("fast"));
   }
 
   public int[] keyPositions() {

@@ -11,6 +11,7 @@ import java.util.List;
 /** The commands on lists, except those that take from an end. */
 final class ListCommands {
   private static final int BYTES_PER_WORK = 64;
+  private static final int COMPARISONS_PER_WORK = 4;
 
   private ListCommands() {}
 
@@ -108,7 +109,8 @@ final class ListCommands {
     for (int i = 0; i < Math.min(all.size(), among) && found.size() < most; i++) {
       int at = fromEnd ? all.size() - 1 - i : i;
       byte[] name = all.get(at).name();
-      c.charge(1L + (name.length == item.length ? name.length / BYTES_PER_WORK : 0));
+      long look = c.hasRevision6() && i % COMPARISONS_PER_WORK != 0 ? 0 : 1;
+      c.charge(look + (name.length == item.length ? name.length / BYTES_PER_WORK : 0));
       if (Arrays.equals(name, item)) {
         found.add(at);
       }

@@ -28,6 +28,7 @@ final class MemberCommands {
   private static final int MOST_LOOKED_AT = 4_096;
   private static final int PAGE_BYTES = 1 << 20;
   private static final int COMPARISONS_PER_WORK = 16;
+  private static final int WORK_PER_REPEAT = 100;
 
   private MemberCommands() {}
 
@@ -74,7 +75,8 @@ final class MemberCommands {
     if (count >= all.size() || all.isEmpty()) {
       return shown(members);
     }
-    c.charge(Math.abs(count), Effort.LOOKUP);
+    // Repeats take memory that no collection's size bounds.
+    c.charge(Math.abs(count), count < 0 && c.hasRevision6() ? WORK_PER_REPEAT : Effort.LOOKUP);
     Random random = new Random(c.extra());
     Collection<Integer> indexes = count < 0 ? new ArrayList<>() : new LinkedHashSet<>();
     for (int left = (int) Math.abs(count); left > 0; left--) {
@@ -154,11 +156,24 @@ final class MemberCommands {
     if (pattern == null) {
       return page;
     }
-    c.charge(
-        page.stream().mapToLong(e -> e.name().length).sum()
-            * pattern.length
-            / COMPARISONS_PER_WORK);
+    if (!c.hasRevision6()) {
+      c.charge(
+          page.stream().mapToLong(e -> e.name().length).sum()
+              * pattern.length
+              / COMPARISONS_PER_WORK);
+    }
     Glob glob = new Glob(pattern);
-    return page.stream().filter(e -> glob.matches(e.name())).toList();
+    List<Element> found = new ArrayList<>();
+    for (Element e : page) {
+      if (c.hasRevision6()) {
+        // One match cannot be stopped, so its worst case must be affordable.
+        c.requireEffort((long) e.name().length * pattern.length / COMPARISONS_PER_WORK);
+      }
+      if (glob.matches(e.name())) {
+        found.add(e);
+      }
+      c.charge(c.hasRevision6() ? 1 + glob.steps() / COMPARISONS_PER_WORK : 0);
+    }
+    return found;
   }
 }

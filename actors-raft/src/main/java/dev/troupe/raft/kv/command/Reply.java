@@ -7,6 +7,8 @@ import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.Scores;
 import dev.troupe.raft.kv.value.StreamId;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -17,11 +19,16 @@ final class Reply {
   private static final int WORK_PER_LONG_FRACTION = 60;
   private static final int BYTES_PER_WORK = 32;
 
+  /** A buffer that doubled up to a reply of 100 MB would take three times that. */
+  private static final int CHUNK_BYTES = 256 << 10;
+
   private final long room;
   private final Effort effort;
   private final boolean resp2;
   private byte[] bytes = new byte[64];
   private int size;
+  private final List<ByteBuffer> full = new ArrayList<>(0);
+  private int fullBytes;
 
   Reply(long room, Effort effort, boolean resp2) {
     this.room = room;
@@ -106,7 +113,9 @@ final class Reply {
   }
 
   byte[] done() {
-    return Arrays.copyOf(bytes, size);
+    ByteBuffer whole = ByteBuffer.allocate(fullBytes + size);
+    full.forEach(whole::put);
+    return whole.put(bytes, 0, size).array();
   }
 
   private Reply head(char type, long number) throws CommandException {
@@ -114,7 +123,7 @@ final class Reply {
   }
 
   void requireRoom(long more) throws CommandException {
-    if (size + more > room) {
+    if (more + fullBytes + size > room) {
       throw CommandException.refusal(
           "TOOLARGE the reply would be larger than troupe.kv.max-reply-bytes; not executed");
     }
@@ -123,7 +132,12 @@ final class Reply {
   private Reply raw(byte[] more) throws CommandException {
     requireRoom(more.length);
     effort.charge((long) WORK_PER_ELEMENT + more.length / BYTES_PER_WORK);
-    if (size + more.length > bytes.length) {
+    if (size + more.length > bytes.length && size >= CHUNK_BYTES / 2) {
+      full.add(ByteBuffer.wrap(bytes, 0, size));
+      fullBytes += size;
+      size = 0;
+      bytes = new byte[Math.max(CHUNK_BYTES, more.length)];
+    } else if (size + more.length > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(2 * size, size + more.length));
     }
     System.arraycopy(more, 0, bytes, size, more.length);

@@ -1,0 +1,82 @@
+package dev.troupe.shards;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.raft.Call;
+import dev.troupe.raft.kv.KvCommand;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Transactions over two groups that meet a limit, or are larger than a log entry. */
+class LargeTransactionsTest extends StoreScene {
+  private static final String A = FIRST + "-list";
+  private static final String B = LAST + "-list";
+
+  private final Object connection = new Object();
+
+  LargeTransactionsTest() {
+    super(List.of(), "troupe.raft { max-command-bytes = 16 KiB, client.request-timeout = 20 s }");
+  }
+
+  /** A's group is a participant, and B's coordinates. */
+  @BeforeEach
+  void divide() {
+    grow("kv2");
+    move(FIRST, "kv");
+    move(LAST, "kv2");
+    world.awaitTransfers();
+  }
+
+  private CompletableFuture<byte[]> send(byte[] command) {
+    StoreWorld.Ask ask = new StoreWorld.Ask(Call.Kind.WRITE, command, 0, 0, connection);
+    ask.mayBeLarge = true;
+    return world.submit("n1", ask);
+  }
+
+  private CompletableFuture<byte[]> exec(Stream<String> lines) {
+    return send(
+        KvCommand.ofRevision6(Said.multi(lines.map(Said::command).toArray(byte[][]::new)), 0));
+  }
+
+  private String ask(String line) {
+    return Said.shown(world.await(send(Said.command(line))));
+  }
+
+  @Test
+  void aRefusalInEitherGroupUndoesBoth() {
+    for (String refused :
+        List.of(
+            "setrange " + FIRST + " 1048576 x",
+            "setrange " + LAST + " 1048576 x",
+            "eval redis.pcall('get','undeclared') 1 " + LAST)) {
+      var reply = exec(Stream.of("rpush " + A + " a", refused, "rpush " + B + " b"));
+      assertThat(ask("rpush " + A + " next")).isEqualTo(":1");
+      assertThat(Said.shown(reply.join())).endsWith("(the transaction is undone)");
+      assertThat(ask("del " + A + " " + B)).isEqualTo(":1");
+    }
+    assertMembersAgree();
+  }
+
+  @Test
+  void largeOnesRunOnceWhileNodesCrash() {
+    for (int round = 1; round <= 6; round++) {
+      var reply =
+          exec(
+              IntStream.range(0, 100)
+                  .mapToObj(i -> "rpush " + (i % 2 == 0 ? A : B) + " " + "x".repeat(1000)));
+      pass(3 * round);
+      String victim = round % 2 == 0 ? "n2" : "n3";
+      sim.node(victim).crash();
+      world.await(reply);
+      sim.node(victim).restart();
+      assertThat(List.of(ask("llen " + A), ask("llen " + B))).containsOnly(":" + 50 * round);
+    }
+    assertThat(ask("exists" + (" " + A).repeat(4000))).isEqualTo(":4000");
+    assertThat(ask("rename " + A + " " + B)).isEqualTo("+OK");
+    assertMembersAgree();
+  }
+}

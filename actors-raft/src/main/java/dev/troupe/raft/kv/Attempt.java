@@ -1,0 +1,128 @@
+package dev.troupe.raft.kv;
+
+import java.util.function.Function;
+
+/**
+ * One run of a script or transaction of revision 6. Redis lacks the store's limits, so no client
+ * expects to be stopped half-way: the first {@linkplain Refusals refusal} ends the run, and all its
+ * changes are undone. The limits count and do not time, because all members must decide alike.
+ */
+final class Attempt {
+  /** Passes through a script's {@code pcall}. */
+  static final class Refused extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final byte[] reply;
+
+    Refused(byte[] reply) {
+      super(null, null, false, false);
+      this.reply = reply;
+    }
+  }
+
+  /** In bytes copied, or what takes about as long: some seconds. */
+  private static final long MOST_WORK = 8L << 30;
+
+  private static final int WORK_PER_COMMAND = 1024;
+  private static final long LEAST_MEMORY = 128L << 20;
+  private static final long MOST_MEMORY = 1L << 30;
+
+  private final Store store;
+  private final UndoLog log;
+  private final long memory;
+  private final long eventBytesBefore;
+  private long bytesBefore;
+  private long work;
+
+  private Attempt(Store store, long memory) {
+    this.store = store;
+    this.log = new UndoLog(store, true);
+    this.memory = Math.min(MOST_MEMORY, Math.max(LEAST_MEMORY, memory));
+    this.bytesBefore = store.bytes();
+    this.eventBytesBefore = store.feed().bytes();
+  }
+
+  /**
+   * @param memory the bytes that the proposing node can spare
+   * @param what names the run in an error
+   */
+  static byte[] run(Store store, long memory, String what, Function<Attempt, byte[]> body) {
+    Attempt attempt = new Attempt(store, memory);
+    store.logTo(attempt.log);
+    try {
+      return body.apply(attempt);
+    } catch (Refused refused) {
+      store.logTo(null);
+      attempt.log.undo();
+      return Refusals.undone(refused.reply, what);
+    } finally {
+      store.logTo(null);
+    }
+  }
+
+  /** Returns the reply, unless it is a refusal. */
+  static byte[] accept(byte[] reply) {
+    if (Refusals.isRefusal(reply)) {
+      throw new Refused(reply);
+    }
+    return reply;
+  }
+
+  /** The bytes that a script's values may take. */
+  long memory() {
+    return memory;
+  }
+
+  /** Executes one command that is no script. */
+  byte[] execute(KvReader command, long time) {
+    boolean reads = command.op().isQuery();
+    if (!reads) {
+      checkGrowth();
+    }
+    charge(WORK_PER_COMMAND + command.size() + CommandCost.inAdvance(store, command));
+    long before = store.bytes();
+    byte[] reply =
+        switch (command.op()) {
+          case KEYS -> scan(command).all();
+          case SCAN -> scan(command).page();
+          case RANDOMKEY -> scan(command).any();
+          default ->
+              reads
+                  ? new Queries(store, command, time).answer()
+                  : new Commands(store, command, time).apply();
+        };
+    charge(reply.length + Math.max(0, store.bytes() - before));
+    return accept(reply);
+  }
+
+  private Scan scan(KvReader command) {
+    return new Scan(store::table, command, store.hiddenUntil()).charging(this::charge);
+  }
+
+  void charge(long more) {
+    work += more;
+    if (work > MOST_WORK) {
+      throw tooLarge("the commands would hold up the store for too long");
+    }
+  }
+
+  /** Rows that a {@link KvScratch} has fetched are no growth. */
+  void loaded(long bytes) {
+    bytesBefore += bytes;
+  }
+
+  private void checkGrowth() {
+    long events = store.feed().bytes() - eventBytesBefore;
+    if (events > Feed.MOST_OF_ENTRY) {
+      throw tooLarge("the commands may publish at most " + Feed.MOST_OF_ENTRY + " bytes");
+    }
+    if (store.bytes() - bytesBefore + log.bytes() > memory / 2) {
+      throw tooLarge(
+          "the commands may add at most " + memory / 2 + " bytes, a share of troupe.kv.max-bytes");
+    }
+  }
+
+  private static Refused tooLarge(String why) {
+    return new Refused(Resp.error("TOOLARGE " + why));
+  }
+}
