@@ -23,9 +23,13 @@ KILLS = 2
 JOBS_BETWEEN_KILLS = 100
 
 
-def spring(*arguments):
+def java(*arguments):
     return ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-            "-cp", (TOOLS / "classpath").read_text(), HERE / "WebSessions.java", *arguments]
+            "-cp", (TOOLS / "classpath").read_text(), *arguments]
+
+
+def spring(*arguments):
+    return java(HERE / "WebSessions.java", *arguments)
 
 
 # The commands of the producer and the worker.
@@ -60,8 +64,11 @@ class Library:
         for role in list(self.processes):
             self.stop(role)
 
+    def command(self, role):
+        return PROGRAMS[self.name][role == "worker"]
+
     def start(self, role):
-        command = PROGRAMS[self.name][role == "worker"]
+        command = self.command(role)
         with open(self.folder / f"{role}.log", "a") as log:
             self.processes[role] = subprocess.Popen(list(map(str, command)), cwd=self.folder, env=self.env,
                                                     stdout=log, stderr=log, start_new_session=True)
@@ -69,8 +76,14 @@ class Library:
     def stop(self, role):
         """With its children, since workers fork."""
         process = self.processes.pop(role)
+        # RQ gives each job a process group of its own.
+        file = Path(f"/proc/{process.pid}/task/{process.pid}/children")
+        children = list(map(int, file.read_text().split())) if process.poll() is None and file.exists() else []
         with suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)
+        for child in children:
+            with suppress(ProcessLookupError):
+                os.kill(child, signal.SIGKILL)
         process.wait()
 
     def lines(self, name):
@@ -85,7 +98,7 @@ class Library:
                 raise Failure(f"the worker keeps ending; see {self.folder}/worker.log")
             self.stop("worker")
             self.start("worker")
-        if self.processes["producer"].poll():
+        if "producer" in self.processes and self.processes["producer"].poll():
             raise Failure(f"the producer has failed; see {self.folder}/producer.log")
         return condition()
 
@@ -106,13 +119,15 @@ class Library:
             while missing := len(self.lost()):  # A worker that lags gets time as long as it gains.
                 self.wait_for("the last jobs", lambda: len(self.lost()) < missing)
 
+    def figures(self):
+        done = Counter(self.lines("done"))
+        return (f"{len(self.lines('acknowledged'))} acknowledged, {len(done)} done, "
+                f"{len(self.lost())} lost, {sum(n > 1 for n in done.values())} done twice, "
+                f"{len(self.lines('errors'))} errors at the producer, {self.worker_exits} worker exits")
+
     def judge(self, kills):
-        acknowledged, done, errors = self.lines("acknowledged"), Counter(self.lines("done")), self.lines("errors")
-        check(acknowledged and not self.lost(),
-              f"{self.name}: {kills} kills, {len(acknowledged)} acknowledged, {len(done)} done, "
-              f"{len(self.lost())} lost, {sum(n > 1 for n in done.values())} done twice, "
-              f"{len(errors)} errors at the producer, {self.worker_exits} worker exits")
-        for error, times in Counter(error[:110] for error in errors).most_common(3):
+        check(self.lines("acknowledged") and not self.lost(), f"{self.name}: {kills} kills, {self.figures()}")
+        for error, times in Counter(error[:110] for error in self.lines("errors")).most_common(3):
             print(f"         {times} x {error}")
         for line in self.lines("checks"):
             verdict, text = line.split(" ", 1)

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The class path of WebSessions.java. This POM is no module of the build. -->
+<!-- The class path of WebSessions.java and Discovery.java. This POM is no module of the build. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.troupe</groupId>
@@ -27,6 +27,16 @@
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
       <version>7.1.0</version>
+    </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <version>8.0.2</version>
+    </dependency>
+    <dependency>
+      <groupId>org.redisson</groupId>
+      <artifactId>redisson</artifactId>
+      <version>4.0.0</version>
     </dependency>
   </dependencies>
 </project>

@@ -15,7 +15,7 @@ def note_error(error):
     note("errors", " ".join(f"{type(error).__name__}: {error}".split()))
 
 
-def enqueue_until_stopped(enqueue):
+def enqueue_until_stopped(enqueue, pause=0.04):
     for number in itertools.count():
         if os.path.exists("stop"):
             return
@@ -24,4 +24,4 @@ def enqueue_until_stopped(enqueue):
             note("acknowledged", number)
         except Exception as error:
             note_error(error)
-        time.sleep(0.04)
+        time.sleep(pause)

@@ -7,24 +7,35 @@ import sys
 
 import checks
 import clients
+import discovery
 import jobs
 import million
+import queues
 import upgrade
 from servers import TOOLS
 
-PARTS = {"clients": clients.run, "jobs": jobs.run, "million": million.run, "upgrade": upgrade.run}
+PARTS = {"clients": clients.run, "jobs": jobs.run, "million": million.run, "upgrade": upgrade.run,
+         "backlog": queues.backlog, "dead-worker": queues.dead_worker, "dead-node": queues.dead_node,
+         "discovery": discovery.run}
+NAMES = {"clients": clients.PROGRAMS} | dict.fromkeys(("backlog", "dead-worker", "dead-node"), queues.PROGRAMS)
 
 
 def parse():
     parser = argparse.ArgumentParser(prog="scripts/trial redis-queues")
     parser.add_argument("part", nargs="?", choices=PARTS)
-    parser.add_argument("names", nargs="*", metavar="NAME", help=", ".join(clients.PROGRAMS))
+    parser.add_argument("names", nargs="*", metavar="NAME", help=", ".join(clients.PROGRAMS | queues.PROGRAMS))
     parser.add_argument("--base-port", type=int, default=28000)
     parser.add_argument("--groups", type=int, default=1)
     parser.add_argument("--redis", action="store_true")
+    parser.add_argument("--store", action="store_true")
+    parser.add_argument("--jobs", type=int, default=200_000)
+    parser.add_argument("--work", type=int, default=2000)
     options = parser.parse_intermixed_args()
-    if options.names and (options.part != "clients" or set(options.names) - set(clients.PROGRAMS)):
-        parser.error(f"only clients takes names, which are {', '.join(clients.PROGRAMS)}")
+    names = NAMES.get(options.part, ())
+    if set(options.names) - set(names):
+        parser.error(f"{options.part} takes {', '.join(names) or 'no names'}")
+    if options.groups > 1 and names is queues.PROGRAMS:
+        parser.error(f"{options.part} needs a store of one group")
     if options.redis and options.part == "upgrade":
         parser.error("upgrade needs Troupe's nodes")
     return options
@@ -33,7 +44,8 @@ def parse():
 def main():
     options = parse()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("stopped"))
-    everything = [part for part in PARTS if not (options.redis and part == "upgrade")]
+    everything = [part for part in PARTS if not (options.redis and part == "upgrade")
+                  and not (options.groups > 1 and NAMES.get(part) is queues.PROGRAMS)]
     for part in [options.part] if options.part else everything:
         folder = TOOLS / "runs" / part
         shutil.rmtree(folder, ignore_errors=True)

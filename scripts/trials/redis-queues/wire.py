@@ -21,7 +21,7 @@ class Connection:
     """Speaks RESP2, with ASCII text for keys and values."""
 
     def __init__(self, port):
-        self.socket = socket.create_connection((HOST, port), timeout=30)
+        self.socket = socket.create_connection((HOST, port), timeout=60)
         self.replies = self.socket.makefile("rb")
 
     def __enter__(self):
