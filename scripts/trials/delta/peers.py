@@ -11,7 +11,7 @@ storage = {'AWS_ACCESS_KEY_ID': 'any', 'AWS_SECRET_ACCESS_KEY': 'any', 'AWS_REGI
 
 
 def attempt(*words):
-    return subprocess.run([os.environ['TROUPE'], *words], text=True, capture_output=True)
+    return subprocess.run([os.environ['TROUPE'], *words], text=True, capture_output=True, timeout=600)
 
 
 def troupe(*words):

@@ -3,7 +3,7 @@ import datetime as dt, decimal, glob, json, os, sys, tempfile, threading, time
 from concurrent.futures import ThreadPoolExecutor
 import polars, pyarrow as pa
 from deltalake import DeltaTable, write_deltalake
-import filters, month, peers
+import filters, limits, month, others, peers
 from peers import Spark, convert, opened, put, refused, rows, rows_of_job, same, storage, troupe, write
 
 TOWNS = ['Köln', 'a b+c', '50%/x=y:z', None]
@@ -192,7 +192,8 @@ def seconds(work):
 
 
 PARTS = {'deltalake': deltalake, 'spark': spark, 'ours': ours, 'race': race, 'open': open_,
-         'filters': filters.run, 'month': month.run}
+         'filters': filters.run, 'month': month.run, 'others': others.run,
+         'limits': limits.at_limits, 'large': limits.large, 'full': limits.full_disk}
 chosen = sys.argv[1:] or list(PARTS)
 if set(chosen) - set(PARTS):
     sys.exit('the parts are ' + ', '.join(PARTS))
