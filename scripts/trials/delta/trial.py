@@ -103,8 +103,8 @@ def ours():
     convert(put(first), 'days', '-D', 'output.folders-by=day,town')
     refused('exists already', 'mr', 'convert', '--to', 'delta', put(first), '/lake/days')
     opened('days').alter.set_table_properties({'delta.checkpointInterval': '3'})
-    for _ in range(2):
-        convert(put(second), 'days', '--mode', 'append', '--key', 'second')
+    for source in [put(second)] * 2:
+        convert(source, 'days', '--mode', 'append', '--key', 'second')
     convert(put(again), 'days', '--mode', 'replace-folders')
     now = [row for row in first.to_pylist() + second.to_pylist() if row['day'].day > 1] + again.to_pylist()
     assert opened('days').transaction_version('troupe:second') == 0
