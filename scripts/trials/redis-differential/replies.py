@@ -106,6 +106,9 @@ class Judge:
             ours, theirs = int(store.value), int(redis.value)
             if min(ours, theirs) < 0 or abs(ours - theirs) > CLOCKS_APART_SECONDS:
                 raise Difference(words, store, redis)
+        elif in_script and name.startswith("XREAD") and [item.kind for item in store.items()[:1]] == ["$"]:
+            if in_order("HGETALL", store) != in_order("HGETALL", redis):  # a map that was a table
+                raise Difference(words, store, redis)
         elif name in ("XINFO", "XPENDING"):
             ours, theirs = of_groups(store, in_script), of_groups(redis, in_script)
             if ours != theirs:

@@ -18,12 +18,17 @@ final class GroupLoad extends QueueLoad {
     byte[] create =
         Said.multi(
             IntStream.range(0, 2 * PAIRS)
-                .mapToObj(n -> line("xgroup create " + key(n) + " g 0 mkstream"))
+                .mapToObj(QueueLoad::key).flatMap(GroupLoad::setUp)
                 .toArray(byte[][]::new));
     world.until("the groups exist", () -> world.call("n1", create), reply -> reply[0] == '*');
   }
 
-  private static byte[] line(String words) {
+  /** A known consumer waits by reads alone; n3 is new, and so begins with a write. */
+private static Stream<byte[]> setUp(String key) {
+return Stream.of(command("xgroup", "create", key, "g", "0", "mkstream"), command("xgroup", "createconsumer", key, "g", "n1"), command("xgroup", "createconsumer", key, "g", "n2"));
+}
+
+private static byte[] line(String words) {
     return command(words.split(" ", -1));
   }
 

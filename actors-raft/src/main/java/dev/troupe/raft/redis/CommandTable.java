@@ -207,10 +207,7 @@ final class CommandTable {
     if (spec.body() instanceof OnKeys onKeys) {
       ClusterCommands.redirect(connection, spec, command);
       Request request = encode(connection, spec, onKeys, command);
-      Optional<Blocking> blocking =
-          spec.hasFlag("blocking")
-              ? Blocking.of(KvParts.invocation(request.payload).orElseThrow())
-              : Optional.empty();
+      Optional<Blocking> blocking = blocking(spec, request);
       if (blocking.isPresent()) {
         connection.hubCommands().block(spec, blocking.get());
       } else {
@@ -221,6 +218,13 @@ final class CommandTable {
     } else {
       ((OnConnection) spec.body()).execute(connection, command);
     }
+  }
+
+  /** Empty if the command answers at once. */
+  static Optional<Blocking> blocking(CommandSpec spec, Request request) throws CommandException {
+    return spec.hasFlag("blocking")
+        ? Blocking.of(KvParts.invocation(request.payload).orElseThrow())
+        : Optional.empty();
   }
 
   /** What is submitted for a command; a store that is full takes nothing that may make it grow. */

@@ -83,10 +83,12 @@ final class SessionCommands {
     if (spec.name().equals("exec")) {
       return TransactionCommands.end(connection);
     }
-    if (spec.body() instanceof OnKeys onKeys
-        && !spec.looksAtAllKeys()
-        && !spec.hasFlag("blocking")) {
-      return CommandTable.encode(connection, spec, onKeys, c);
+    if (spec.body() instanceof OnKeys onKeys && !spec.looksAtAllKeys()) {
+      Request request = CommandTable.encode(connection, spec, onKeys, c);
+      if (CommandTable.blocking(spec, request).isPresent()) {
+        throw new CommandException("ERR TROUPE.DO takes no command that blocks");
+      }
+      return request;
     }
     throw new CommandException(
         "ERR TROUPE.DO takes commands on keys and EXEC, not '" + spec.name() + "'");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.Databases;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,16 @@ class CollectionCommandsTest {
             client.ask(
                 "SET " + new String(Databases.qualify(3, new byte[] {'k'}), ISO_8859_1) + " v"))
         .contains("mark databases");
+  }
+
+  @Test
+  void aNumberedDeliveryHappensOnce() {
+    client.commands("XADD x 1 f v", "XADD x 2 f v", "XGROUP CREATE x g 0").replies(3);
+    client.ask("TROUPE.SESSION s");
+    String read = "XREADGROUP GROUP g c COUNT 1 STREAMS x >";
+    assertThat(List.of(client.ask("TROUPE.DO 1 " + read), client.ask("TROUPE.DO 1 " + read)))
+        .containsOnly("[[x, [[1-0, [f, v]]]]]");
+    assertThat(client.ask("TROUPE.DO 2 " + read.replace("COUNT", "BLOCK"))).endsWith("that blocks");
   }
 
   @Test

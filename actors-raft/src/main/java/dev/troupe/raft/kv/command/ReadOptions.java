@@ -68,9 +68,11 @@ record ReadOptions(long count, long blockMillis, int groupAt, boolean noAck) {
    */
   List<Element> entries(Execution c, StreamValue stream, int from) {
     List<Element> all = new Span(from, stream.size()).part(0, count, false).in(stream, false);
+    // Each pending entry repeats these.
+    int names = groupAt == 0 ? 0 : c.length(groupAt) + c.length(groupAt + 1);
     long bytes = 0;
     for (int i = 0; c.extra() > 0 && i < all.size(); i++) {
-      bytes += all.get(i).bytes();
+      bytes += names + all.get(i).bytes();
       if (i > 0 && bytes > c.extra()) {
         return all.subList(0, i);
       }
