@@ -1,7 +1,7 @@
 """Commands whose replies may rightly differ. Each runs alone, and leaves both servers equal."""
 import math
 
-from replies import Difference, pairs, without_minus_zero
+from replies import Difference, pairs, with_plain_scores
 from resp import Reply
 
 MOST_PAGES = 5000
@@ -29,7 +29,7 @@ def random_members(pair, words):
     name, key, options = words[0], words[1], words[2:]
     read = CONTENTS[name]
     whole = pair.redis.call(read[0], key, *read[1:])
-    content = leaves(without_minus_zero(whole) if name == "ZRANDMEMBER" else whole)
+    content = leaves(with_plain_scores(whole) if name == "ZRANDMEMBER" else whole)
     store, redis = pair.ask(words)
     if "-" in (store.kind, redis.kind) or shape(store) != shape(redis):
         return pair.judge.compare(words, store, redis)

@@ -31,9 +31,11 @@ def in_order(name, reply):
     return reply
 
 
-def without_minus_zero(reply):
+def with_plain_scores(reply):
     if isinstance(reply.value, list):
-        return Reply(reply.kind, [without_minus_zero(item) for item in reply.value])
+        return Reply(reply.kind, [with_plain_scores(item) for item in reply.value])
+    if reply.kind in "$," and re.fullmatch(r"-?[0-9]{14,}\.[0-9]+", reply.value or ""):
+        return Reply(reply.kind, repr(float(reply.value)))  # two last digits may be equally near
     return Reply(reply.kind, "0") if reply.value == "-0" and reply.kind in "$," else reply
 
 
@@ -115,8 +117,8 @@ class Judge:
                 raise Difference(words, ours, theirs)
         elif name.startswith(("Z", "BZ")):
             # Redis keeps the sign of a score of -0 in large sorted sets, and drops it in small ones.
-            if without_minus_zero(store) != without_minus_zero(redis):
-                raise Difference(words, without_minus_zero(store), without_minus_zero(redis))
+            if with_plain_scores(store) != with_plain_scores(redis):
+                raise Difference(words, with_plain_scores(store), with_plain_scores(redis))
             self.signs_of_zero += 1
         elif in_order(name, store) != in_order(name, redis):
             raise Difference(words, in_order(name, store), in_order(name, redis))

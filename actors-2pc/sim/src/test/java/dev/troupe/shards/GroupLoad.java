@@ -18,17 +18,21 @@ final class GroupLoad extends QueueLoad {
     byte[] create =
         Said.multi(
             IntStream.range(0, 2 * PAIRS)
-                .mapToObj(QueueLoad::key).flatMap(GroupLoad::setUp)
+                .mapToObj(QueueLoad::key)
+                .flatMap(GroupLoad::setUp)
                 .toArray(byte[][]::new));
     world.until("the groups exist", () -> world.call("n1", create), reply -> reply[0] == '*');
   }
 
   /** A known consumer waits by reads alone; n3 is new, and so begins with a write. */
-private static Stream<byte[]> setUp(String key) {
-return Stream.of(command("xgroup", "create", key, "g", "0", "mkstream"), command("xgroup", "createconsumer", key, "g", "n1"), command("xgroup", "createconsumer", key, "g", "n2"));
-}
+  private static Stream<byte[]> setUp(String key) {
+    return Stream.of(
+        command("xgroup", "create", key, "g", "0", "mkstream"),
+        command("xgroup", "createconsumer", key, "g", "n1"),
+        command("xgroup", "createconsumer", key, "g", "n2"));
+  }
 
-private static byte[] line(String words) {
+  private static byte[] line(String words) {
     return command(words.split(" ", -1));
   }
 

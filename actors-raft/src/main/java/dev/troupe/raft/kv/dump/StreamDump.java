@@ -24,7 +24,10 @@ final class StreamDump {
 
   /** Writes the type, too: that of Redis 5 if it holds the whole stream, else that of Redis 7.0. */
   static void write(StreamValue stream, RdbOutput out) {
-    boolean plain = stream.groups().isEmpty() && stream.entriesAdded() == stream.size();
+    boolean lostEntries =
+        stream.entriesAdded() > stream.size() || !stream.lastDeleted().equals(StreamId.MIN);
+    // A script of revision 5 must get the bytes that it got from that release.
+    boolean plain = stream.groups().isEmpty() && !(lostEntries && stream.countsEntries());
     out.write(plain ? DumpFormat.STREAM : DumpFormat.STREAM_2);
     out.length((stream.size() + NODE_ENTRIES - 1) / NODE_ENTRIES);
     for (int from = 0; from < stream.size(); from += NODE_ENTRIES) {
