@@ -17,17 +17,21 @@ const kinds = {
 // The drivers give int8 and numeric as strings.
 function tagged(value, type) {
   if (value === null) return 'null';
+  if (value instanceof Date) return 'text ' + (type === 1184 ? value : new Date(value - 60000 * value.getTimezoneOffset())).toISOString();
   if (typeof value === 'object') return 'bytes ' + Buffer.from(value).toString('hex');
   if (typeof value === 'boolean') return 'number ' + +value;
   return (typeof value !== 'string' || type === 20 || type === 1700 ? 'number ' : 'text ') + value;
 }
 
 function pg() {
-  const pool = new library.Pool({ connectionString: url });
+  // A pool would drop its connection, with its transaction, at each error.
+  const client = new library.Client({ connectionString: url });
+  const connected = client.connect();
   return {
-    end: () => pool.end(),
+    end: () => client.end(),
     async run(text, values) {
-      const { rows, rowCount, fields } = await pool.query({ text, values, rowMode: 'array' });
+      await connected;
+      const { rows, rowCount, fields } = await client.query({ text, values, rowMode: 'array' });
       return { rows, count: rowCount, types: fields.map(it => it.dataTypeID) };
     },
   };

@@ -7,6 +7,8 @@ import dev.troupe.aurora.SqlDescription;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlResult;
+import dev.troupe.aurora.expressions.Declarations;
+import dev.troupe.aurora.expressions.TypedSql;
 import dev.troupe.aurora.types.AmbiguityCheck;
 import dev.troupe.aurora.types.Signature;
 import java.util.ArrayList;
@@ -71,6 +73,9 @@ final class Connection {
   private Signatures signatures;
   private RowSink sink;
 
+  /** The columns of the client's text while a rewritten one runs; else empty. */
+  private List<SqlColumn> ownColumns = List.of();
+
   /** A running statement ends as soon as {@code stop} returns a reason instead of null. */
   Connection(DatabaseFile file, boolean writable, Limits limits, Supplier<SqlException> stop) {
     this.limits = limits;
@@ -110,6 +115,7 @@ final class Connection {
       for (int i = 0; i < Sqlite.COLLATIONS.size(); i++) {
         addCollation(i);
       }
+      check(sqlite.typed.register(db));
       // The volume makes commits atomic and durable, so the journal serves only ROLLBACK.
       command("PRAGMA synchronous = off");
     } catch (SqlException e) {
@@ -138,8 +144,13 @@ final class Connection {
   }
 
   private void answer(int context, int arguments) {
+    int function = sqlite.call("sqlite3_user_data", context);
+    if (function == TypedFunctions.SCALAR) {
+      sqlite.typed.call("xFunc", context, arguments);
+      return;
+    }
     long own = sqlite.callLong("sqlite3_total_changes64", db) - totalBefore; // by triggers
-    switch (FUNCTIONS.get(sqlite.call("sqlite3_user_data", context))) {
+    switch (FUNCTIONS.get(function)) {
       case "changes" -> {
         long changes = own > 0 ? sqlite.callLong("sqlite3_changes64", db) : variables.changes();
         sqlite.call("sqlite3_result_int64", context, changes);
@@ -199,6 +210,16 @@ final class Connection {
 
   /** Runs a query for all its arguments, or for none. */
   List<SqlResult> run(Query query) {
+    ownColumns = List.of();
+    if (!Declarations.precede(query.sql())) {
+      return runAll(query);
+    }
+    TypedSql.Checked checked = signatures().checked(query.sql());
+    ownColumns = checked.columns();
+    return runAll(new Query(checked.sql(), query.names(), query.arguments(), query.changesRows()));
+  }
+
+  private List<SqlResult> runAll(Query query) {
     resultBytes = 0;
     boolean several = writable && query.arguments().size() > 1;
     if (!several) {
@@ -270,6 +291,7 @@ final class Connection {
     stoppable = true;
     int code = statement.step();
     List<SqlColumn> columns = code == ROW || code == DONE ? statement.columns() : List.of();
+    columns = ownColumns.isEmpty() ? columns : ownColumns;
     for (long most = limits.resultBytes(); code == ROW; code = statement.step()) {
       sqlite.ambiguities.check();
       long room = limits.resultBytes() - (sink == null ? resultBytes : 0);
@@ -320,8 +342,12 @@ final class Connection {
   }
 
   Signature signature(String sql) {
+    return signatures().of(sql);
+  }
+
+  private Signatures signatures() {
     signatures = signatures == null ? new Signatures(this, limits) : signatures;
-    return signatures.of(sql);
+    return signatures;
   }
 
   SqlDescription describe(String sql) {

@@ -14,13 +14,13 @@ import java.util.List;
 /** A compiled statement, and the values that go into it and come out. */
 final class Prepared {
   private static final int RANGE = 25;
-  private static final int INTEGER = 1;
-  private static final int FLOAT = 2;
-  private static final int TEXT = 3;
-  private static final int BLOB = 4;
+  static final int INTEGER = 1;
+  static final int FLOAT = 2;
+  static final int TEXT = 3;
+  static final int BLOB = 4;
 
   /** Makes SQLite copy a bound value. */
-  private static final int TRANSIENT = -1;
+  static final int TRANSIENT = -1;
 
   /** The counter of a statement's compilations after changes of the schema. */
   private static final int REPREPARED = 5;

@@ -2,12 +2,15 @@ package dev.troupe.aurora.engine;
 
 import dev.troupe.aurora.SqlDescription;
 import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.expressions.TypedSql;
 import dev.troupe.aurora.types.Inference;
 import dev.troupe.aurora.types.Signature;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs {@link Inference} on a connection, and starts it anew when the schema has changed. */
+/**
+ * Runs {@link Inference} and {@link TypedSql} on a connection, anew when the schema has changed.
+ */
 final class Signatures implements Inference.Database {
   /** Bounds the heap for EXPLAIN, whose rows are no client's result. */
   private static final long MOST_BYTES = 48 << 20;
@@ -20,6 +23,7 @@ final class Signatures implements Inference.Database {
 
   private int compilations = -1;
   private Inference inference;
+  private TypedSql typed;
 
   Signatures(Connection connection, Limits limits) {
     this.connection = connection;
@@ -28,12 +32,23 @@ final class Signatures implements Inference.Database {
   }
 
   Signature of(String sql) {
+    refresh();
+    return inference.signature(sql);
+  }
+
+  TypedSql.Checked checked(String sql) {
+    refresh();
+    typed = typed == null ? new TypedSql(this) : typed;
+    return typed.checked(sql);
+  }
+
+  private void refresh() {
     rows(probe);
     if (compilations != probe.compilations()) {
       compilations = probe.compilations();
       inference = new Inference(this);
+      typed = null;
     }
-    return inference.signature(sql);
   }
 
   @Override

@@ -50,6 +50,7 @@ final class Sqlite {
   private final int scratch;
   final Memory memory;
   final AmbiguityCheck ambiguities = new AmbiguityCheck();
+  final TypedFunctions typed = new TypedFunctions(this);
 
   /** Room for two pointers that a function returns. */
   final int out;
@@ -78,6 +79,11 @@ final class Sqlite {
             case "xFunc" ->
                 (self, args) -> {
                   function.call((int) args[0], (int) args[2]);
+                  return new long[0];
+                };
+            case "xStep", "xInverse", "xValue", "xFinal" ->
+                (self, args) -> {
+                  typed.call(name, (int) args[0], (int) args[args.length - 1]);
                   return new long[0];
                 };
             default -> (self, args) -> new long[] {system.call(name, self.memory(), args)};

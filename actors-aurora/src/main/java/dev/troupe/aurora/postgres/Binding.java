@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.postgres.Comparisons.Bound;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
@@ -34,12 +35,16 @@ final class Binding {
   /** The number of the client's parameters. The others stand for literals. */
   private final int own;
 
+  /** For each value, the number of the parameter of which it is a form. */
+  private final List<Integer> origins = new ArrayList<>();
+
   private boolean inView;
 
   Binding(List<Argument> given, ParameterTypes types) {
     signature = types.signature;
     literals = types.literals;
     own = given.size();
+    IntStream.rangeClosed(1, own).forEach(origins::add);
     given.forEach(it -> values.add(it.value()));
     arguments = new ArrayList<>(given);
     if (own == literals.before()) {
@@ -50,6 +55,10 @@ final class Binding {
   /** The client's, and behind them those that {@link #rewrite} has added. */
   List<Object> arguments() {
     return values;
+  }
+
+  List<Integer> origins() {
+    return origins;
   }
 
   Command rewrite(Command command) {
@@ -91,6 +100,7 @@ final class Binding {
         List.of(parameter, form),
         key -> {
           values.add(form);
+          origins.add(parameter);
           return "?" + values.size();
         });
   }

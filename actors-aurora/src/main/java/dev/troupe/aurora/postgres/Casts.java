@@ -1,5 +1,7 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.engine.TokenEditor;
+import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.types.SqlType;
 import dev.troupe.aurora.types.TimeCollation;
 import java.util.HashMap;
@@ -20,7 +22,7 @@ final class Casts {
   private static final Set<String> FURTHER_WORDS =
       Set.of("PRECISION", "VARYING", "WITH", "WITHOUT", "TIME", "ZONE");
 
-  private static final String FOREIGN = "(DATE|TIME|BOOL|UUID|BYTEA|JSON)";
+  private static final String FOREIGN = "(DATE|TIME|INTERVAL|BOOL|UUID|BYTEA|JSON)";
   private static final Pattern SIGN = Pattern.compile("(?i)::|AS\\s++" + FOREIGN);
 
   private final Map<Integer, SqlType> parameters = new HashMap<>();
@@ -67,7 +69,7 @@ final class Casts {
     }
     String name =
         IntStream.range(as + 1, end).mapToObj(tokens::keyword).collect(Collectors.joining(" "));
-    if (!name.matches(FOREIGN + ".*")) {
+    if (!name.matches(FOREIGN + ".*") || name.endsWith(Declarations.AS_TEXT)) {
       return;
     }
     boolean isValue =
@@ -116,16 +118,27 @@ final class Casts {
       if (parameters.computeIfAbsent(tokens.parameter(at), it -> type) != type) {
         throw new PgError("42P08", "the parameter " + token + " is cast to two types");
       }
-      return type == SqlType.UUID ? token : "CAST(" + token + " AS " + affinity(type) + ")";
+      return type == SqlType.UUID ? token : cast(token, type);
     } else if (tokens.keyword(at).equals("NULL")) {
-      return token;
+      return typed(token, type);
     } else if (token.startsWith("'") && !tokens.keyword(at - 1).matches("[EX]")) {
-      return literal(value(tokens.unquoted(at), type));
+      return typed(literal(value(tokens.unquoted(at), type)), type);
     } else if (token.matches("[0-9]+") && !tokens.text(at - 1).equals(".")) {
-      return literal(value(token, type));
+      return typed(literal(value(token, type)), type);
     }
     throw new PgError(
         "0A000", ":: casts only a quoted literal or a parameter; write CAST(expression AS type)");
+  }
+
+  /** Keeps the type of a literal where the engine's checks need it. */
+  private static String typed(String literal, SqlType type) {
+    return type.isTemporal() || type == SqlType.NUMBER || type == SqlType.REAL
+        ? "(" + cast(literal, type) + ")"
+        : literal;
+  }
+
+  private static String cast(String value, SqlType type) {
+    return "CAST(" + value + " AS " + affinity(type) + ")";
   }
 
   private static String affinity(SqlType type) {
@@ -133,7 +146,7 @@ final class Casts {
       case INTEGER, REAL, BLOB -> type.name();
       case BOOLEAN -> "INTEGER";
       case NUMBER -> "NUMERIC";
-      default -> "TEXT";
+      default -> type.isTemporal() ? type + Declarations.AS_TEXT : "TEXT";
     };
   }
 

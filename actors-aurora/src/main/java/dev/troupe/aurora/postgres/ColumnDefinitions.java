@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.types.SqlType;
 import java.util.List;

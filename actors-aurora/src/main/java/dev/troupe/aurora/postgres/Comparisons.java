@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.types.Inference;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ final class Comparisons {
       "",
       "= == <> != IS IN BETWEEN LIKE GLOB MATCH REGEXP ISNULL NOTNULL",
       "< <= > >=",
-      "ESCAPE & | << >> + - * / % -> ->>"
+      "ESCAPE & | << >> + - * / % || -> ->>"
     };
     for (int i = 0; i < levels.length; i++) {
       for (String operator : levels[i].split(" ", -1)) {
@@ -187,7 +188,7 @@ final class Comparisons {
     if (take("NOT")) {
       expression(NOT);
       return passing(first, List.of());
-    } else if (take("-") || take("~") || take("|")) { // || comes as two tokens
+    } else if (take("-") || take("~")) {
       expression(TIGHT + 1);
       return passing(first, List.of());
     } else if (take("+")) {

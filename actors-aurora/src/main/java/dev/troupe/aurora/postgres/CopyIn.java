@@ -3,8 +3,10 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.postgres.catalog.Quoting;
 import dev.troupe.aurora.types.SqlType;
+import dev.troupe.aurora.types.TimeCollation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +21,9 @@ final class CopyIn {
 
   /** Of a long message so much is read at a time, as its rows take many times its size. */
   private static final int PIECE_BYTES = 8 << 10;
+
+  private static final Declarations UNDECLARED =
+      new Declarations(TimeCollation.TROUPE_TIME_UTC, false, List.of());
 
   private final SqlSession session;
   private final Steps steps;
@@ -111,7 +116,7 @@ final class CopyIn {
     if (timeoutMillis > 0 && left <= 0) {
       throw new PgError("57014", "COPY ran longer than statement_timeout");
     }
-    CompletionStage<List<SqlResult>> call = session.executeMany(insert, batch);
+    CompletionStage<List<SqlResult>> call = session.executeMany(UNDECLARED.before(insert), batch);
     if (timeoutMillis > 0) {
       steps.unlessDone(call, left, session::cancel);
     }

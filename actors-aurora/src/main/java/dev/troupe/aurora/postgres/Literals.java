@@ -1,5 +1,7 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.engine.TokenEditor;
+import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
 import java.util.ArrayList;
@@ -51,7 +53,9 @@ record Literals(String sql, int before, List<String> texts) {
           && token.length() > 1
           && token.startsWith("'")
           && !(tokens.keyword(at - 1).equals("X") && tokens.touchesNext(at - 1))
-          && !tokens.keyword(at + 1).equals("COLLATE")) {
+          && !tokens.keyword(at + 1).equals("COLLATE")
+          && !(tokens.text(at + 1).equals("AS")
+              && tokens.text(at + 2).endsWith(Declarations.AS_TEXT))) {
         String text = tokens.unquoted(at);
         boolean typed;
         if (Reading.BOOLEAN.matcher(text).matches()) {

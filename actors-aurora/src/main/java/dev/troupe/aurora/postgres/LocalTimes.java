@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.engine.TokenEditor;
 import java.util.Set;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;

@@ -2,6 +2,7 @@ package dev.troupe.aurora.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.postgres.TypeSettings.Style;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
@@ -69,6 +70,19 @@ final class ParameterTypes {
             .map(i -> declared[i] == Parameters.UNSPECIFIED ? oid(i) : declared[i])
             .toArray();
     return told;
+  }
+
+  /** The declarations for a statement whose parameters are forms of these, counted from 1. */
+  Declarations declarations(List<Integer> parameters) {
+    return new Declarations(
+        settings.get().storedZone(),
+        settings.get().hasOwnZone(),
+        parameters.stream().map(this::stated).toList());
+  }
+
+  private SqlType stated(int parameter) {
+    SqlType type = Parameters.declared(declared[parameter - 1]);
+    return type == SqlType.NONE ? casts.getOrDefault(parameter, type) : type;
   }
 
   private SqlType expected(int index) {

@@ -83,6 +83,20 @@ final class Parameters {
     };
   }
 
+  /** The type of a declared parameter, as far as expressions depend on it. */
+  static SqlType declared(int type) {
+    return switch (type) {
+      case INT2, INT4, INT8 -> SqlType.INTEGER;
+      case FLOAT4, FLOAT8 -> SqlType.REAL;
+      case NUMERIC -> SqlType.NUMBER;
+      case DATE -> SqlType.DATE;
+      case TIME, TIMETZ -> SqlType.TIME;
+      case TIMESTAMP -> SqlType.TIMESTAMP;
+      case TIMESTAMPTZ -> SqlType.TIMESTAMPTZ;
+      default -> SqlType.NONE;
+    };
+  }
+
   static boolean isTemporal(int type) {
     return type == DATE
         || type == TIME

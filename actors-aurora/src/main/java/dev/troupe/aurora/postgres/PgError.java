@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.expressions.TypedSql;
 import java.util.regex.Pattern;
 
 /**
@@ -11,6 +12,9 @@ final class PgError extends RuntimeException {
 
   /** SQLite has one code for all of these, so its message tells. */
   private static final String[][] BY_MESSAGE = {
+    {TypedSql.REFUSED, "0A000"},
+    {"division by zero", "22012"},
+    {"numeric field overflow", "22003"},
     {"syntax error", "42601"},
     {"incomplete input", "42601"},
     {"unrecognized token", "42601"},

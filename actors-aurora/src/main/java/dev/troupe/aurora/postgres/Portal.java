@@ -4,6 +4,7 @@ import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlCursor;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.engine.Limits;
+import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.postgres.TypeSettings.Style;
 import java.util.List;
 
@@ -16,6 +17,7 @@ final class Portal {
 
   final List<Object> arguments;
   final Formats formats;
+  private final Declarations declarations;
   private final long argumentBytes;
   private List<List<Object>> rows = List.of();
   private List<SqlColumn> columns = List.of();
@@ -37,7 +39,16 @@ final class Portal {
     this.command = binding.rewrite(statement.command);
     this.arguments = binding.arguments();
     this.formats = formats;
+    this.declarations = statement.parameters.declarations(binding.origins());
     this.argumentBytes = argumentBytes + 24L * arguments.size();
+  }
+
+  /** One of its statements, marked so that the engine checks its expressions. */
+  String declared(String sql) {
+    boolean hasExpressions =
+        command instanceof Command.Sql it
+            && (it.kind() == Command.Kind.QUERY || it.kind() == Command.Kind.WRITE);
+    return hasExpressions ? declarations.before(sql) : sql;
   }
 
   long bytes() {

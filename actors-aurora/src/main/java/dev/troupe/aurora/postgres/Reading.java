@@ -309,11 +309,13 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
         || (form.group("time") == null && !midnight)) {
       return Argument.ofForms(forms);
     }
+    if (type == SqlType.DATE && oid != Parameters.TIMESTAMP && oid != Parameters.TIMESTAMPTZ) {
+      forms.add(0, form.group("date")); // Most languages have a day only as a time of that day.
+      return Argument.ofForms(forms);
+    }
     String compared = (String) Temporals.forms(text, oid).get(0);
     boolean zoned = Temporals.hasZone(compared);
-    if (type == SqlType.DATE && zoned && form.group("time").matches("[0:.]*")) {
-      forms.add(0, form.group("date")); // Most languages have a day only as its local midnight.
-    }
+
     boolean byTime = type.isTemporal() || (zoned && isTime() && place.has(Trait.COMPARED));
     TimeCollation collation = dropsZone && zoned ? settings.storedZone() : collation(zoned, oid);
     return new Argument(

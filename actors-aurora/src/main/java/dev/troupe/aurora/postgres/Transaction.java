@@ -108,7 +108,7 @@ final class Transaction {
   /** Hands over the first batch, and leaves the others to the portal. */
   void stream(String sql, Portal portal, Consumer<SqlResult> then) {
     await(
-        session.stream(sql, portal.arguments),
+        session.stream(portal.declared(sql), portal.arguments),
         cursor -> {
           SqlResult first = cursor.next().toCompletableFuture().join();
           portal.continueWith(cursor);

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.postgres.Command.Kind;
 import dev.troupe.aurora.postgres.catalog.CatalogQuery;

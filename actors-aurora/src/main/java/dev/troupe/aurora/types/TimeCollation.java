@@ -8,6 +8,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +26,9 @@ public enum TimeCollation {
    */
   TROUPE_TIME_CHECKED,
   /** For a column of text: by the bytes, but the statement fails if the times sort otherwise. */
-  TROUPE_TIME_TEXT;
+  TROUPE_TIME_TEXT,
+  /** For times without a date, whose seconds may be left out. */
+  TROUPE_TIME_OF_DAY;
 
   /** The start of all names. */
   public static final String PREFIX = "TROUPE_TIME_";
@@ -38,6 +41,8 @@ public enum TimeCollation {
 
   /** The forms of CURRENT_TIMESTAMP and datetime(). */
   private static final Pattern CLOCK = Pattern.compile(".{10} ..:..:..(\\.\\d{3})?");
+
+  private static final String MIDNIGHT = "00:00:00.000000000";
 
   private record Timestamp(LocalDateTime local, ZoneOffset zone) {
     LocalDateTime utc() {
@@ -52,6 +57,11 @@ public enum TimeCollation {
 
   /** Compares two texts in UTF-8, and reports a time whose reading decides the order. */
   int compare(byte[] left, byte[] right, Consumer<String> onAmbiguous) {
+    if (areSpelledAlike(left, right)) {
+      return Arrays.compareUnsigned(left, right);
+    } else if (this == TROUPE_TIME_OF_DAY) {
+      return padded(left).compareTo(padded(right));
+    }
     Timestamp one = parse(left);
     Timestamp other = parse(right);
     if (one == null || other == null) {
@@ -78,6 +88,31 @@ public enum TimeCollation {
     return local;
   }
 
+  /** Whether they differ only in digits before their zone, as most times of one column do. */
+  private static boolean areSpelledAlike(byte[] left, byte[] right) {
+    boolean alike = left.length == right.length;
+    boolean inZone = false;
+    for (int i = 0; alike && i < left.length; i++) {
+      inZone |= i >= "2000-01-01".length() && (left[i] == '+' || left[i] == '-');
+      alike =
+          left[i] == right[i]
+              || (!inZone && Character.isDigit(left[i]) && Character.isDigit(right[i]));
+    }
+    return alike;
+  }
+
+  private static String padded(byte[] clock) {
+    String text = new String(clock, ISO_8859_1);
+    Matcher form = FORM.matcher(text);
+    String time = form.matches() ? form.group("time") : null;
+    return time == null ? text : time + MIDNIGHT.substring(time.length());
+  }
+
+  /** The time of a date or a timestamp, taking one without a zone for UTC; empty for other text. */
+  public static Optional<LocalDateTime> inUtc(String text) {
+    return Optional.ofNullable(parse(text.getBytes(ISO_8859_1))).map(Timestamp::utc);
+  }
+
   private static Timestamp parse(byte[] text) {
     Matcher form = FORM.matcher(new String(text, ISO_8859_1));
     if (!form.matches() || form.group("date") == null) {
@@ -101,7 +136,7 @@ public enum TimeCollation {
   }
 
   private static LocalTime time(String text) {
-    String full = text + "00:00:00.000000000".substring(text.length());
+    String full = text + MIDNIGHT.substring(text.length());
     return LocalTime.of(
         number(full, 0, 2), number(full, 3, 5), number(full, 6, 8), number(full, 9, 18));
   }

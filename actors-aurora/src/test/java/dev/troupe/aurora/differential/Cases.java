@@ -91,7 +91,7 @@ record Cases(List<String> schema, List<Case> all) {
     return new Cases(parts.get("schema"), drawn).answeredBySqlite();
   }
 
-  private static Case parse(String line) {
+  static Case parse(String line) {
     String[] halves = (line + " => ").split(" => ", -1);
     List<Argument> arguments = new ArrayList<>();
     String sql =

@@ -172,6 +172,31 @@ class DifferentialTest {
     judge(driver, "folder", Cases.read(Path.of(System.getProperty("differential.cases"))), 0.85);
   }
 
+  static Stream<String> threeDrivers() {
+    return drivers().filter(Set.of("pg", "psycopg", "pgjdbc")::contains);
+  }
+
+  /** {@code -Ddifferential.typed=N} sets the number of statements for each driver. */
+  @ParameterizedTest
+  @MethodSource("threeDrivers")
+  @Timeout(3600)
+  void typedExpressionsGivePostgresAnswerOrAreRefused(String driver) throws Exception {
+    TypedStatements generator = new TypedStatements(SEED + driver.hashCode());
+    TypedScore score = new TypedScore();
+    int count = Integer.getInteger("differential.typed", 150);
+    for (int left = count; left > 0; left -= TypedStatements.ROUND) {
+      Cases cases = generator.round(Math.min(left, TypedStatements.ROUND));
+      List<Step> work =
+          Stream.concat(cases.schema().stream().map(Cases::plain), cases.steps().stream()).toList();
+      score.add(cases, run(driver, sqlUrl, work), run(driver, postgres.url(), work));
+      System.out.printf("| typed | %s | seed %s | %s%n", driver, SEED, score);
+    }
+    Files.write(Path.of("target", "refused-typed-" + driver + ".txt"), score.refused);
+    Files.write(Path.of("target", "different-typed-" + driver + ".txt"), score.different);
+    assertThat(score.different.stream().limit(3)).isEmpty();
+    assertThat(score.equal).isGreaterThan(count * 6 / 10);
+  }
+
   /** So run.py adapts such arguments of the cases, as an asyncpg program must for either server. */
   @Test
   void asyncpgItselfRefusesAValueOfAnotherTypeThanItWasTold() throws Exception {

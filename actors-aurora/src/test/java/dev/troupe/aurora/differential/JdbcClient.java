@@ -85,7 +85,11 @@ final class JdbcClient {
     List<String> values = new ArrayList<>();
     while (rows.next()) {
       for (int i = 1; i <= types.size(); i++) {
-        values.add(tagged(rows.getObject(i)));
+        values.add(
+            tagged(
+                rows.getObject(i) instanceof java.util.Date
+                    ? rows.getString(i)
+                    : rows.getObject(i)));
       }
     }
     return new Answer(values, values.size() / types.size(), types, null, null);

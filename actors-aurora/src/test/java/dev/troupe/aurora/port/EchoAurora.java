@@ -65,7 +65,8 @@ public final class EchoAurora implements Aurora {
     }
 
     @Override
-    public CompletionStage<SqlResult> execute(String sql, List<?> arguments) {
+    public CompletionStage<SqlResult> execute(String sent, List<?> arguments) {
+      String sql = bare(sent);
       waiting = new CompletableFuture<>();
       calls.add(prefix + sql);
       if (sql.contains("fail") || sql.equals(failing)) {
@@ -89,6 +90,10 @@ public final class EchoAurora implements Aurora {
       return execute(sql, new ArrayList<>(arguments.values()));
     }
 
+    private String bare(String sql) {
+      return sql.replaceFirst("^/\\*troupe .*?\\*/", "");
+    }
+
     private List<SqlColumn> columns(String sql) {
       return sql.startsWith("SELECT") ? COLUMNS : List.of();
     }
@@ -96,7 +101,7 @@ public final class EchoAurora implements Aurora {
     @Override
     public CompletionStage<List<SqlResult>> executeMany(
         String sql, List<? extends List<?>> arguments) {
-      calls.add(sql + " " + arguments);
+      calls.add(bare(sql) + " " + arguments);
       SqlResult one = new SqlResult(List.of(), List.of(), 1, 7);
       return completedFuture(Collections.nCopies(arguments.size(), one));
     }

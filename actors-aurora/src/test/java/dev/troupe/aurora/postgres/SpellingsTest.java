@@ -333,7 +333,7 @@ class SpellingsTest extends OnePort {
             .execute("UPDATE t SET day = $1 WHERE at = $2", "2024-03-05 +01", "2024-03-05 10:00:00")
             .execute("DELETE FROM t WHERE json_array(id) ->> 0 = $1", "1")
             .query(
-                "DELETE FROM t WHERE at = '2024-03-05 10:00:00' AND at || day || ok || quote(b) || s"
+                "DELETE FROM t WHERE at = '2024-03-05 10:00:00' AND CAST(at AS TEXT) || day || ok || quote(b) || s"
                     + " = '2024-03-05 10:00:00+01:002024-03-051X''07''007'")
             .execute("SELECT json_array($1)", "7")
             .sync()

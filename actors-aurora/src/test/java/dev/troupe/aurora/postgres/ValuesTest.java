@@ -218,7 +218,7 @@ class ValuesTest extends OnePort {
 
   @Test
   void aTimestampLosesItsZoneOnlyWithPostgresTypes() throws SQLException {
-    String insert = "INSERT INTO t (at) VALUES (?) RETURNING date(at)";
+    String insert = "INSERT INTO t (at) VALUES (?) RETURNING strftime('%F', at)";
     assertThat(run(insert, "2024-01-02 00:30:00+01")).containsExactly("2024-01-01");
     run("SET postgres_types = on");
     assertThat(run(insert, "2024-01-02 00:30:00+01")).containsExactly("2024-01-02");

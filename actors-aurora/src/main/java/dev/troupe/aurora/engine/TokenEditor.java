@@ -1,6 +1,5 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.engine;
 
-import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.types.Inference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,11 +12,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Replaces tokens of a statement, and keeps all other text. An operator or ?1 is one token. */
-final class TokenEditor {
+@InternalApi
+public final class TokenEditor {
   private static final Set<String> OPERATORS =
-      Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "->", "->>", "::");
+      Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "->", "->>", "::", "||");
 
   /** Nested comparisons that repeat their operands grow exponentially. */
   private static final int MOST_ADDED = 1 << 20;
@@ -28,7 +29,8 @@ final class TokenEditor {
   private final int[] ends;
   private Map<Integer, Integer> partners;
 
-  TokenEditor(String sql) {
+  /** Splits the statement. */
+  public TokenEditor(String sql) {
     this.sql = sql;
     IntStream.Builder allStarts = IntStream.builder();
     IntStream.Builder allEnds = IntStream.builder();
@@ -54,22 +56,23 @@ final class TokenEditor {
         : OPERATORS.contains(token + next.token());
   }
 
-  int size() {
+  /** The number of tokens. */
+  public int size() {
     return starts.length;
   }
 
   /** As it was written; empty beyond either end. */
-  String text(int at) {
+  public String text(int at) {
     return at < 0 || at >= size() ? "" : sql.substring(starts[at], ends[at]);
   }
 
   /** Whether the next token follows it without a gap. */
-  boolean touchesNext(int at) {
+  public boolean touchesNext(int at) {
     return at >= 0 && at + 1 < size() && ends[at] == starts[at + 1];
   }
 
   /** The next token, or the one behind its partner if this one opens a parenthesis or a CASE. */
-  int behind(int at) {
+  public int behind(int at) {
     if (partners == null) {
       partners = new HashMap<>();
       Deque<Integer> open = new ArrayDeque<>();
@@ -86,7 +89,7 @@ final class TokenEditor {
   }
 
   /** The first token of each element of a list. */
-  List<Integer> elements(int parenthesis) {
+  public List<Integer> elements(int parenthesis) {
     List<Integer> firsts = new ArrayList<>(List.of(parenthesis + 1));
     for (int at = parenthesis + 1; !keyword(at).matches("|\\)|SELECT"); at = behind(at)) {
       if (text(at).equals(",")) {
@@ -97,7 +100,7 @@ final class TokenEditor {
   }
 
   /** The first such keyword outside parentheses, or else the end. */
-  int find(String keyword) {
+  public int find(String keyword) {
     int at = 0;
     while (at < size() && !keyword(at).equals(keyword)) {
       at = behind(at);
@@ -105,11 +108,13 @@ final class TokenEditor {
     return at;
   }
 
-  String unquoted(int at) {
+  /** A name or a text without its quotes. */
+  public String unquoted(int at) {
     return unquoted(text(at));
   }
 
-  static String unquoted(String token) {
+  /** Removes the quotes of a token, if it has any. */
+  public static String unquoted(String token) {
     if (token.length() < 2 || "'\"`[".indexOf(token.charAt(0)) < 0) {
       return token;
     }
@@ -117,29 +122,36 @@ final class TokenEditor {
     return token.substring(1, token.length() - 1).replace(quote + quote, quote);
   }
 
-  String keyword(int at) {
+  /** A part of the statement without its replacements. Both ends are included. */
+  public String written(int first, int last) {
+    return sql.substring(starts[first], ends[last]);
+  }
+
+  /** The token in upper case. */
+  public String keyword(int at) {
     return text(at).toUpperCase(Locale.ROOT);
   }
 
   /** The number of a parameter such as $1 or ?1, and 0 for any other token. */
-  int parameter(int at) {
+  public int parameter(int at) {
     String token = text(at);
     boolean marked = token.startsWith("$") || token.startsWith("?");
     return marked && token.matches(".[0-9]{1,9}") ? Integer.parseInt(token.substring(1)) : 0;
   }
 
   /** Both ends are included. */
-  void replace(int first, int last, String text) {
+  public void replace(int first, int last, String text) {
     IntStream.rangeClosed(first, last).forEach(at -> replacements.put(at, ""));
     replacements.put(first, " " + text + " ");
   }
 
-  String edited() {
+  /** The statement with its replacements. */
+  public String edited() {
     return size() == 0 ? sql : edited(0, size() - 1, Map.of());
   }
 
   /** A part of the statement, with some further tokens replaced. Both ends are included. */
-  String edited(int first, int last, Map<Integer, String> further) {
+  public String edited(int first, int last, Map<Integer, String> further) {
     SortedMap<Integer, String> all = new TreeMap<>(replacements.subMap(first, last + 1));
     further.forEach((at, text) -> all.put(at, " " + text + " "));
     StringBuilder out = new StringBuilder();

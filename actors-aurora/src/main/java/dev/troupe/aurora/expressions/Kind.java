@@ -1,0 +1,41 @@
+package dev.troupe.aurora.expressions;
+
+import java.util.Comparator;
+import java.util.List;
+
+/** The kind of an expression's value. Of two numbers or two times, the later kind includes both. */
+enum Kind {
+  NULL,
+  /** A quoted literal or an undeclared parameter, which takes the type that it meets. */
+  UNKNOWN,
+  INTEGER,
+  /** A number such as {@code n * 0.1}, which is SQLite's until it meets a numeric. */
+  FRACTION,
+  OTHER,
+  TEXT,
+  /** A column of CREATE TABLE AS, whose original may have been a date or a numeric. */
+  COPIED,
+  NUMERIC,
+  REAL,
+  TIME,
+  DATE,
+  TIMESTAMP,
+  TIMESTAMPTZ;
+
+  boolean isTemporal() {
+    return compareTo(TIME) >= 0;
+  }
+
+  boolean isNumber() {
+    return this == INTEGER || this == FRACTION || this == NUMERIC || this == REAL;
+  }
+
+  /** Whether only the listed operations take it. */
+  boolean isGuarded() {
+    return this == NUMERIC || isTemporal();
+  }
+
+  static Kind widest(List<Term> terms) {
+    return terms.stream().map(Term::kind).max(Comparator.naturalOrder()).orElse(NULL);
+  }
+}

@@ -1,0 +1,69 @@
+package dev.troupe.aurora.expressions;
+
+import dev.troupe.aurora.types.SqlType;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The type of a column or an expression.
+ *
+ * @param precision the digits that a declaration allows, or 0
+ * @param scale the digits behind the point, {@link #OPEN} or {@link #ENDLESS}
+ */
+record Type(Kind kind, int precision, int scale, Origin origin) {
+  /** The scale that only the value shows. */
+  static final int OPEN = -1;
+
+  /** The scale of a quotient, which has more digits than a double. */
+  static final int ENDLESS = -2;
+
+  private static final Pattern DECIMAL =
+      Pattern.compile(
+          "(?i)(?:NUMERIC|DECIMAL|DEC)\\b\\s*(?:\\(\\s*(\\d{1,4})\\s*(?:,\\s*(\\d{1,4})\\s*)?\\))?");
+
+  enum Origin {
+    COLUMN,
+    /** A column whose default is SQLite's clock, which is in UTC. */
+    UTC_COLUMN,
+    /** One of SQLite's date functions, which has a single spelling for each value. */
+    FUNCTION,
+    /** A choice among numbers, of which some may have a smaller scale. */
+    CHOICE,
+    OTHER
+  }
+
+  static Type of(Kind kind) {
+    return of(kind, kind == Kind.INTEGER || kind == Kind.NULL ? 0 : OPEN);
+  }
+
+  static Type of(Kind kind, int scale) {
+    return new Type(kind, 0, scale, Origin.OTHER);
+  }
+
+  static Type declared(String declaration) {
+    Matcher decimal = DECIMAL.matcher(declaration);
+    if (decimal.lookingAt()) {
+      int scale = decimal.group(2) == null ? 0 : Integer.parseInt(decimal.group(2));
+      return decimal.group(1) == null
+          ? of(Kind.NUMERIC)
+          : new Type(Kind.NUMERIC, Integer.parseInt(decimal.group(1)), scale, Origin.OTHER);
+    }
+    SqlType type = SqlType.declared(declaration);
+    return switch (type) {
+      case INTEGER, REAL, TEXT, DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> of(Kind.valueOf(type.name()));
+      default ->
+          of(
+              declaration.matches("(?is)TIME(TZ)?\\b.*")
+                  ? Kind.TIME
+                  : declaration.equals("NUM") ? Kind.COPIED : Kind.OTHER);
+    };
+  }
+
+  Type from(Origin other) {
+    return new Type(kind, precision, scale, other);
+  }
+
+  boolean isStored() {
+    return origin == Origin.COLUMN || origin == Origin.UTC_COLUMN;
+  }
+}

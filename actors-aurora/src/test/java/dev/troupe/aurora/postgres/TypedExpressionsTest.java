@@ -1,0 +1,203 @@
+package dev.troupe.aurora.postgres;
+
+import static dev.troupe.aurora.postgres.PostgresPortTest.assertState;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.aurora.SqlSession;
+import java.io.StringReader;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
+
+/** Dates, times and numerics in expressions, also in syntax that PostgreSQL cannot judge. */
+@Timeout(120)
+class TypedExpressionsTest extends OnePort {
+  private static final List<String> UNTOUCHED =
+      List.of(
+          "SELECT b.*, 1. , .5e-1, 0x1F, x'00', 'a' 'b', [n] `m` FROM main.bill b NOT INDEXED LIMIT 1, 2",
+          "SELECT n IS NOT DISTINCT FROM 2, n NOT NULL, n NOT IN (), 'a' NOT LIKE 'b' ESCAPE 'c' FROM bill",
+          "SELECT a.id FROM (bill a LEFT JOIN bill b USING (id, due)), json_each('[1]') j ON j.value = a.id",
+          "WITH c(k) AS NOT MATERIALIZED (VALUES (1), (2)) SELECT id FROM bill WHERE id IN c AND EXISTS (SELECT * FROM bill)",
+          "SELECT count(*) FILTER (WHERE n) OVER w, sum(n) OVER (w RANGE 1 PRECEDING) FROM bill WINDOW w AS (ORDER BY n)",
+          "SELECT group_concat(due, ' ' ORDER BY id DESC) AS every FROM bill GROUP BY n HAVING every > ''",
+          "WITH RECURSIVE d(x) AS (SELECT '2024-03-01' UNION ALL SELECT date(x, '+1 day') FROM d WHERE x < '2024-03-04') SELECT x, n FROM d LEFT JOIN bill ON due = x",
+          "SELECT julianday(due) - julianday('2024-01-01'), strftime('%Y', at) + 1, due LIKE '2024-03%', 0.1 + 0.2 FROM bill",
+          "SELECT json_object('d', due, 'p', price) ->> 'p', name FROM bill, sqlite_schema, pragma_user_version",
+          "SELECT n AS window, n left_over, 1 AS \"from\" FROM bill WHERE (id, n) IN (VALUES (1, 2))",
+          "UPDATE OR IGNORE bill AS b SET (n, due) = (SELECT o.n, o.due) FROM bill o WHERE o.id = b.id RETURNING id",
+          "INSERT INTO bill SELECT * FROM bill WHERE 1 ON CONFLICT (id) DO UPDATE SET n = excluded.n WHERE n ON CONFLICT DO NOTHING RETURNING n");
+
+  /** The first row's time is the earlier one, and has the later text. */
+  @BeforeEach
+  void fill() throws SQLException {
+    run(
+        """
+        SET TIME ZONE 'UTC'; DROP TABLE IF EXISTS bill, other; DROP VIEW IF EXISTS v;
+        CREATE TABLE bill (id INTEGER PRIMARY KEY, due DATE, n INTEGER, price NUMERIC(6,2), at TIMESTAMPTZ);
+        CREATE INDEX bill_at ON bill (at);
+        INSERT INTO bill VALUES (1, '2024-03-01', 2, 0.1, '2024-03-02T01:00:00+09:00'),
+          (2, '2024-05-30', 2, 0.2, '2024-03-01 20:00:00')
+        """);
+  }
+
+  private List<Object> inPlainSqlite(String sql) {
+    try (SqlSession session = aurora.client().session()) {
+      return session.execute(sql).toCompletableFuture().join().rows().stream()
+          .flatMap(List::stream)
+          .toList();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DELETE FROM bill WHERE due > '2024-06-01'::date - 7",
+        "UPDATE bill SET due = due + '7'::int",
+        "UPDATE bill SET due = 2024-03-01",
+        "SELECT due AS d FROM bill WHERE d + 1",
+        "SELECT (SELECT max(d) FROM (SELECT iif(n, (due), NULL) d FROM bill)) - 1",
+        "SELECT column1 + 1 FROM (VALUES (NULL), (date('now')))",
+        "DELETE FROM bill RETURNING bill.due % 7",
+        "INSERT INTO bill (id) VALUES (1) ON CONFLICT DO UPDATE SET n = excluded.due - 1",
+        "CREATE VIEW v AS SELECT due + 1 FROM bill",
+        "CREATE INDEX i ON bill (due - 1)",
+        "CREATE TABLE other (a DATE CHECK (b - a < 30), b DATE)",
+        "CREATE TABLE other AS SELECT due FROM bill; SELECT due + 1 FROM other",
+        "CREATE TRIGGER r AFTER INSERT ON bill BEGIN UPDATE bill SET n = new.due + 1; END"
+      })
+  void countingWithADateIsRefusedWithSqlitesForm(String sql) throws SQLException {
+    assertState("0A000", () -> run(sql));
+    assertThatThrownBy(() -> run(sql)).hasMessageContaining("date(x, '+7 days')");
+    assertThat(run("SELECT due FROM bill")).containsExactly("2024-03-01", "2024-05-30");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          SELECT '5'::numeric / n FROM bill                            | [2.5, 2.5]
+          SELECT sum(price) = 0.3, avg(price) FROM bill                | [1, 0.15]
+          UPDATE bill SET price = price * 26.75 RETURNING price        | [2.68, 5.35]
+          SELECT id FROM bill ORDER BY at DESC LIMIT 1                 | [2]
+          SELECT id FROM bill ORDER BY at COLLATE BINARY DESC LIMIT 1  | [1]
+          SELECT id FROM bill WHERE at = (SELECT min(at) FROM bill)    | [1]
+          SELECT count(*) FROM (SELECT DISTINCT * FROM bill)           | [2]
+          SELECT count(at) FROM (SELECT * FROM bill UNION SELECT * FROM bill) | [2]
+          """)
+  void anExpressionHasPostgresAnswer(String sql, String values) throws SQLException {
+    assertThat(run(sql)).hasToString(values);
+  }
+
+  @Test
+  void aDateLosesItsHour() throws SQLException {
+    String noon = "2024-04-01T12:00:00.000+02:00";
+    run("UPDATE bill SET due = ? WHERE id = 1", noon.replace("T12", "T01"));
+    assertThat(run("DELETE FROM bill WHERE due < ? RETURNING id", noon)).isEmpty();
+    assertThat(run("SELECT id FROM bill WHERE due = '2024-04-01'")).containsExactly(1L);
+    inPlainSqlite("UPDATE bill SET due = '" + noon + "' WHERE id = 2");
+    assertThat(run("SELECT id FROM bill WHERE due = ?", noon)).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void copyRoundsAndDropsHours() throws Exception {
+    db.unwrap(PGConnection.class)
+        .getCopyAPI()
+        .copyIn("COPY bill (due, price) FROM STDIN", new StringReader("2024-04-01 12:00\t1.005\n"));
+    assertThat(run("SELECT due, price FROM bill WHERE id = 3")).containsExactly("2024-04-01", 1.01);
+  }
+
+  @Test
+  void aFailedCalculationHasNoEffect() throws SQLException {
+    assertState("22003", () -> run("UPDATE bill SET price = price * 60000"));
+    assertState("22012", () -> run("UPDATE bill SET price = 1 / (price - 0.2)"));
+    assertState("0A000", () -> run("SELECT price + 1234567890123456 FROM bill"));
+    assertThat(run("SELECT price FROM bill")).containsExactly(0.1, 0.2);
+  }
+
+  @Test
+  void otherSessionsAndTheSchemaStayPlainSqlite() throws SQLException {
+    run("CREATE VIEW v AS SELECT sum(price) AS total FROM bill");
+    run("CREATE TABLE other (total NUMERIC(8,2), day DATE DEFAULT CURRENT_TIMESTAMP)");
+    run(
+        "CREATE TRIGGER r AFTER DELETE ON bill BEGIN INSERT INTO other (total) SELECT old.price * 3; END");
+    assertThat(run("SELECT v.total FROM v")).containsExactly(0.3);
+    assertThat(inPlainSqlite("SELECT total, due + 7 FROM v, bill LIMIT 1"))
+        .containsExactly(0.1 + 0.2, 2031L);
+    run("DELETE FROM bill WHERE id = 1");
+    assertThat(run("SELECT total, length(day) FROM other")).containsExactly(0.3, 10L);
+    assertThat(run("SELECT sql FROM sqlite_schema").toString())
+        .doesNotContainPattern("(?i)troupe_(t|s|a)");
+  }
+
+  @Test
+  void aTableCanBeMadeAgainFromItsStoredText() throws SQLException {
+    run(
+        "CREATE TABLE other (a TIMESTAMP, b TIMESTAMP CHECK (b > a), p NUMERIC(6,2), q NUMERIC(6,2) AS (round(p / 3, 2) + p))");
+    Object stored = run("SELECT sql FROM sqlite_schema WHERE name = 'other'").get(0);
+    run("DROP TABLE other; " + stored);
+    assertThat(
+            run("INSERT INTO other VALUES ('2024-03-01T09:00', '2024-03-01 10:00', 1) RETURNING q"))
+        .containsExactly(1.33);
+  }
+
+  @Test
+  void aStatementIsCheckedAgainAfterTheSchemaHasChanged() throws SQLException {
+    inPlainSqlite("CREATE VIEW v AS SELECT n AS x FROM bill");
+    assertThat(run("SELECT x + 1 FROM v")).containsExactly(3L, 3L);
+    inPlainSqlite("DROP VIEW v");
+    inPlainSqlite("CREATE VIEW v AS SELECT due AS x FROM bill");
+    assertState("0A000", () -> run("SELECT x + 1 FROM v"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "* FROM bill ORDER BY at DESC LIMIT 5",
+        "max(at) FROM bill",
+        "* FROM bill WHERE at > datetime('now', '-1 day')",
+        "* FROM bill a JOIN bill b ON a.at = b.at WHERE a.id = 1"
+      })
+  void anOrderByTimeKeepsItsIndex(String query) throws SQLException {
+    assertThat(run("EXPLAIN QUERY PLAN SELECT " + query).toString())
+        .contains("bill_at")
+        .doesNotContain("SCAN");
+  }
+
+  @Test
+  void theRestOfSqlitesGrammarKeepsItsAnswers() throws SQLException {
+    for (String sql : UNTOUCHED) {
+      assertThat(run(sql).toArray()).as(sql).isEqualTo(inPlainSqlite(sql).toArray());
+    }
+  }
+
+  @Test
+  void aDamagedStatementRunsOrFailsAsAMistake() {
+    Random random = new Random(1);
+    for (int i = 0; i < Integer.getInteger("damaged.statements", 500); i++) {
+      List<String> words =
+          new ArrayList<>(
+              List.of(UNTOUCHED.get(random.nextInt(UNTOUCHED.size())).split(" |(?=[(),])", -1)));
+      words.set(
+          random.nextInt(words.size()),
+          random.nextBoolean() ? "" : words.get(random.nextInt(words.size())));
+      String sql = "EXPLAIN QUERY PLAN " + String.join(" ", words);
+      try {
+        run(sql);
+      } catch (SQLException e) {
+        assertThat(e.getSQLState()).as(sql).matches("42...|22...|0A000");
+        assertThat(e.getMessage()).as(sql).doesNotContain("unclear");
+      }
+    }
+  }
+}
