@@ -2,10 +2,11 @@
 import os
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
-from checks import attempt, check
-from servers import HERE, TOOLS, Cluster, output_of, real_redis
+from checks import attempt, check, wait_for
+from servers import HERE, TOOLS, Cluster, end, output_of, pid_at, real_redis
 from wire import Connection, Refusal, call, info
 
 
@@ -63,6 +64,13 @@ def many_commands(port, _):
     return stored == 25_000, f"{stored} of 25000 jobs are stored {reply if isinstance(reply, Refusal) else ''}"
 
 
+def too_many_commands(port, _):
+    reply = transaction(port, [("RPUSH", "ids", n) for n in range(1_000_000)])
+    stored = call(port, "LLEN", "ids")
+    refused = isinstance(reply, Refusal)
+    return stored == (0 if refused else 1_000_000), f"{stored} of a million are stored {reply.code if refused else ''}"
+
+
 def endless(body):
     def case(port, _):
         with Connection(port) as connection:
@@ -103,6 +111,7 @@ CASES = {
     "long-read": long_read,
     "union": union,
     "many-commands": many_commands,
+    "too-many-commands": too_many_commands,
     "bull-2000": node("bulk", 2000),
     "bull-10000": node("bulk", 10_000),
     "bull-refused": node("refused", 100),
@@ -112,12 +121,30 @@ CASES = {
     "laravel-200000": laravel("due", 200_000),
     "laravel-bulk": laravel("bulk", 10_000),
     "laravel-refused": laravel("refused", 50_000),
+    "laravel-undone": laravel("undone", 2 << 20),
     "drain": node("drain", 200_000),
     "million": among_a_million,
     "endless-loop": endless(""),
     "endless-writes": endless("redis.call('hincrby', '{q}h', 'n', 1)"),
     "endless-hoard": endless("t[#t + 1] = {#t}"),
 }
+
+
+def through_kills(cluster):
+    """Kills the leader amid a transaction of 20 MB, and then all nodes."""
+    leader = cluster.leader()
+    port = next(port for port in cluster.ports if port != leader)
+    call(port, "FLUSHALL")
+    pid, first = pid_at(leader), int(info(port, "stats")["total_net_input_bytes"])
+    with ThreadPoolExecutor() as pool:
+        reply = pool.submit(transaction, port, [("RPUSH", "jobs", "x" * 2000)] * 10_000)
+        wait_for("EXEC", lambda: int(info(port, "stats")["total_net_input_bytes"]) - first > 20_000_000, pause=0.05)
+        end([pid])
+        whole = reply.result() == list(range(1, 10_001))
+    end([pid_at(other) for other in cluster.ports if other != leader])
+    cluster.start_missing()
+    stored = wait_for("the jobs", lambda: [call(leader, "LLEN", "jobs")])[0]
+    check(whole and stored == 10_000, f"kills: EXEC {'succeeds' if whole else 'fails'}, and {stored} of 10000 jobs are stored")
 
 
 @contextmanager
@@ -132,6 +159,8 @@ def servers(options):
             follower = next(port for port in cluster.ports if port != leader)
             yield follower, leader, lambda: max(cluster.terms())
             print("refusals counted:", info(follower, "stats").get("troupe_limit_refusals"))
+            if not options.names or "kills" in options.names:
+                through_kills(cluster)
 
 
 def run(options):
@@ -140,7 +169,7 @@ def run(options):
     usual = [name for name in CASES
              if not (options.redis and name.startswith("endless")) and not (options.groups > 1 and name == "million")]
     with servers(options) as (port, other, term):
-        for name in options.names or usual:
+        for name in filter(CASES.get, options.names or usual):
             with attempt(name):
                 call(port, "FLUSHALL")
                 call(port, "SCRIPT", "FLUSH")

@@ -12,7 +12,7 @@ $redis = new Illuminate\Redis\RedisManager($container, 'phpredis', [
 $queue = new Illuminate\Queue\RedisQueue($redis, $name);
 $queue->setContainer($container);
 $judge = $redis->connection('judge');
-$data = str_repeat('x', 300); // makes a job of about 530 bytes, as a small job class does
+$data = str_repeat('x', (int) (getenv('JOB_BYTES') ?: 530) - 230); // the rest is Laravel's envelope
 
 function outcome(callable $action): string
 {
@@ -35,6 +35,10 @@ if ($case === 'due') {
     $how = outcome(fn () => $queue->pop());
     $ready = $judge->llen("queues:$name") + $judge->zcard("queues:$name:reserved");
     echo json_encode($ready === $count), " pop $how, and $ready of $count due jobs are moved\n";
+} elseif ($case === 'undone') {
+    $how = outcome(fn () => $redis->connection()->transaction(fn ($all) => $all->set($name, 1)->setRange($name, $count, 'x')));
+    $stored = $judge->exists($name);
+    echo json_encode($stored === (int) ($how === 'returns')), " a transaction that makes a value of 2 MiB $how, and stores $stored\n";
 } else {
     $how = outcome(fn () => $queue->bulk(array_fill(0, $count, 'Mail'), $data));
     $stored = $judge->llen("queues:$name");

@@ -9,6 +9,7 @@ import checks
 import clients
 import discovery
 import jobs
+import limits
 import million
 import queues
 import upgrade
@@ -16,8 +17,9 @@ from servers import TOOLS
 
 PARTS = {"clients": clients.run, "jobs": jobs.run, "million": million.run, "upgrade": upgrade.run,
          "backlog": queues.backlog, "dead-worker": queues.dead_worker, "dead-node": queues.dead_node,
-         "discovery": discovery.run}
+         "discovery": discovery.run, "limits": limits.run}
 NAMES = {"clients": clients.PROGRAMS} | dict.fromkeys(("backlog", "dead-worker", "dead-node"), queues.PROGRAMS)
+NAMES["limits"] = [*limits.CASES, "kills"]
 
 
 def parse():

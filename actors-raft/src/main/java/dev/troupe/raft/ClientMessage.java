@@ -44,6 +44,13 @@ sealed interface ClientMessage extends KryoMessage {
   record Read(String client, long incarnation, long batch, List<byte[]> queries)
       implements Request {}
 
+  /**
+   * Asks for the next parts of a {@linkplain LargeReplies large reply}, which its session keeps.
+   */
+  record FetchReply(
+      String client, long incarnation, long id, long session, long sequence, int offset)
+      implements Request {}
+
   /** How a command ended. The order is part of the format: append only. */
   enum Outcome {
     REPLY,

@@ -58,6 +58,8 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   record Speculate(long term, long firstIndex, long timeMillis, List<Entry> entries, boolean fresh)
       implements Command {}
 
+  record Fetch(ClientMessage.FetchReply ask) implements Command {}
+
   /** Undoes all speculation: those entries may never be committed. */
   enum Abandon implements Command {
     INSTANCE
@@ -175,6 +177,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
         .onMessage(Apply.class, this::onApply)
         .onMessage(Query.class, this::whenAdmitted)
         .onMessage(Speculate.class, this::whenAdmitted)
+        .onMessage(Fetch.class, fetch -> onFetch(fetch.ask()))
         .onMessage(Abandon.class, abandon -> onAbandon())
         .onMessage(SlowAnswered.class, this::onSlowAnswered)
         .onMessage(Restore.class, this::onRestore)
@@ -234,10 +237,19 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   }
 
   private boolean mayTakeLong(Entry entry) {
-    return setup.quickMachine()
-        && (entry.kind() == Entry.Kind.OF_PARTS
-            || queries.holdsLongOne()
-            || (entry.kind() == Entry.Kind.COMMAND && machine.mayTakeLong(entry.command())));
+    return setup.quickMachine() && (queries.holdsLongOne() || isLong(entry));
+  }
+
+  private boolean isLong(Entry entry) {
+    return entry.kind() == Entry.Kind.OF_PARTS
+        || (entry.kind() == Entry.Kind.COMMAND && machine.mayTakeLong(entry.command()));
+  }
+
+  private Behavior<Command> onFetch(ClientMessage.FetchReply ask) {
+    LargeReplies.window(
+            ask, sessions.kept(ask.session(), ask.sequence()), setup.settings().maxAppendBytes())
+        .forEach(part -> setup.network().toClient(ask.client(), part));
+    return this;
   }
 
   /** The batches that wait go along, since each change of threads takes time. */
@@ -266,7 +278,11 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       appliedTerm = entry.term();
       pauses = setup.quickMachine() && slice.isUsedUp();
       Waiter waiter = entries.remove(appliedIndex);
-      if (waiter != null) {
+      if (waiter != null && LargeReplies.isLarge(result.reply()) && isLong(entry)) {
+        setup
+            .network()
+            .toClient(waiter.client(), LargeReplies.announcement(waiter, result.reply()));
+      } else if (waiter != null) {
         senders
             .computeIfAbsent(
                 new Receiver(waiter.client(), waiter.incarnation()),

@@ -206,6 +206,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     if (!writes.isOurs(part.incarnation()) || !awaited) {
       return this;
     }
+    int before = parts.received(part);
     parts
         .add(part)
         .ifPresent(
@@ -216,6 +217,9 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
                 writes.onAnswer(new Answer(part.number(), Outcome.REPLY, reply));
               }
             });
+    if (LargeReplies.fetchesMore(part, before, parts.received(part))) {
+      leader.ifPresent(to -> writes.fetchReply(to, part.number(), parts.received(part)));
+    }
     scheduleFlush();
     return this;
   }

@@ -73,5 +73,6 @@ public final class RaftKryo implements KryoModule {
     table.add(170, RaftMessage.SnapshotNeeded.class);
     table.add(171, ClientMessage.NotServing.class);
     table.add(172, RaftMessage.Leaving.class);
+    table.add(173, ClientMessage.FetchReply.class);
   }
 }

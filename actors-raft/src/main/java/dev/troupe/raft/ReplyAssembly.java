@@ -71,6 +71,12 @@ final class ReplyAssembly {
     return Optional.of(whole.bytes);
   }
 
+  /** How many leading bytes of this part's reply are there; 0 unless it is unfinished. */
+  int received(ReplyPart part) {
+    Whole whole = unfinished.get(new Key(part.query(), part.number(), part.place()));
+    return whole == null ? 0 : whole.ranges.getOrDefault(0, 0);
+  }
+
   private static boolean isWithin(ReplyPart part) {
     return part.offset() >= 0 && part.offset() <= part.size() - part.data().length;
   }

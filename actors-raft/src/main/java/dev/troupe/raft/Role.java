@@ -75,6 +75,7 @@ abstract class Role extends AbstractBehavior<Command> {
         .onMessage(RaftApplier.Answered.class, this::onAnswered)
         .onMessage(ClientMessage.Propose.class, this::onPropose)
         .onMessage(ClientMessage.Read.class, this::onRead)
+        .onMessage(ClientMessage.FetchReply.class, this::onFetchReply)
         .onMessage(RaftNode.Flush.class, m -> onFlush())
         .onMessage(RaftNode.Timeout.class, this::onTimeout)
         .onMessage(SnapshotReceiver.Written.class, this::onChunkWritten)
@@ -400,6 +401,11 @@ abstract class Role extends AbstractBehavior<Command> {
   protected Behavior<Command> onApplied(RaftApplier.Applied applied) {
     me.onApplied(applied);
     me.compaction().startIfDue(transfer());
+    return this;
+  }
+
+  private Behavior<Command> onFetchReply(ClientMessage.FetchReply ask) {
+    me.tellApplier(new RaftApplier.Fetch(ask));
     return this;
   }
 

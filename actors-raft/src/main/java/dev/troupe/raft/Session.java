@@ -15,6 +15,9 @@ final class Session {
   /** Rough cost of a kept reply beside its bytes: a reply of no bytes is not free. */
   static final int REPLY_OVERHEAD = 32;
 
+  /** A larger reply counts as half of this, or it would drive out itself and all other sessions. */
+  private static final int HUGE_BYTES = 56 << 20;
+
   private static final int LEAST_CAPACITY = 2;
   private static final byte[][] NO_REPLIES = {};
   private static final long[] NO_NUMBERS = {};
@@ -96,7 +99,7 @@ final class Session {
   }
 
   private static long cost(byte[] reply) {
-    return REPLY_OVERHEAD + reply.length;
+    return REPLY_OVERHEAD + (reply.length > HUGE_BYTES ? HUGE_BYTES / 2 : reply.length);
   }
 
   void acknowledge(long upTo) {

@@ -113,6 +113,15 @@ final class SessionTable {
     return result;
   }
 
+  /** A kept reply, or no bytes. It does not use the map's lookup, which would change the state. */
+  byte[] kept(long session, long sequence) {
+    return byId.values().stream()
+        .filter(one -> one.id() == session)
+        .findAny()
+        .map(one -> one.reply(sequence))
+        .orElse(Result.NOTHING);
+  }
+
   Result keepPart(Entry entry) {
     return Result.of(execute(entry, entry::command).outcome());
   }

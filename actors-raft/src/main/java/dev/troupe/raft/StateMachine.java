@@ -98,7 +98,8 @@ public interface StateMachine {
   /**
    * True if this command or query, which comes next, may take longer than heartbeats can wait. A
    * {@linkplain GroupSpec#withQuickMachine quick machine} then gets it on another thread than the
-   * members', still one call at a time. Must be quick, and change nothing.
+   * members', still one call at a time. Its client fetches a very large reply piece by piece. Must
+   * be quick, and change nothing.
    */
   @InternalApi
   default boolean mayTakeLong(byte[] command) {

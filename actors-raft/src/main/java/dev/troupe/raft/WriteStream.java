@@ -181,6 +181,17 @@ final class WriteStream {
     return window.get(id) != null;
   }
 
+  void fetchReply(String leader, long id, int offset) {
+    Numbered command = numbered(window.get(id));
+    lastProgress = setup.now();
+    setup
+        .network()
+        .toMember(
+            leader,
+            new ClientMessage.FetchReply(
+                setup.node(), incarnation, id, command.session(), command.sequence(), offset));
+  }
+
   void onAnswer(Answer answer) {
     lastProgress = setup.now();
     whyWaiting = CallFailure.NO_LEADER; // who answers is busy no more

@@ -127,6 +127,7 @@ class RaftWireTest {
     samples.put("time-reply", new RaftMessage.TimeReply("n1", 7, 5, 99));
     samples.put("snapshot-needed", new RaftMessage.SnapshotNeeded("n2", 7, 70, true));
     samples.put("not-serving", new ClientMessage.NotServing("n2", "why"));
+    samples.put("fetch-reply", new ClientMessage.FetchReply("n2", 7, 8, 9, 10, 11));
     samples.put("leaving", new RaftMessage.Leaving("n2", 7));
     samples.put("timeout-now", new RaftMessage.TimeoutNow("n1", 7));
     samples.put("vote-reply", new RaftMessage.VoteReply("n2", 7, true, false));

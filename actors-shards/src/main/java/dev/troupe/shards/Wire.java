@@ -3,9 +3,15 @@ package dev.troupe.shards;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.shards.Operation.Result;
+import dev.troupe.shards.ShardMessage.Changes;
+import dev.troupe.shards.ShardMessage.Executed;
 import dev.troupe.shards.ShardMessage.Rejected;
 import dev.troupe.shards.ShardMessage.Survey;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Messages as bytes. A first byte that no KvCommand has sets them apart in the first group's log.
@@ -13,18 +19,52 @@ import java.util.Arrays;
 final class Wire {
   private static final byte MARK = 0x7f;
   private static final byte MARK_OF_SLOW = 0x7e;
+  private static final byte MARK_OF_LARGE = 0x7d;
   private static final KryoCodec CODEC =
       KryoCodec.of(new ShardKryo(), new HostingKryo(), new CollectionKryo());
 
   private Wire() {}
 
   static byte[] bytes(Object message) {
+    if (message instanceof Executed executed && isLarge(executed)) {
+      return withReplyBehind(executed);
+    }
     byte[] body = CODEC.toBytes(message);
     byte[] marked = new byte[body.length + 1];
     boolean slow = message instanceof Survey survey && KvCommand.op(survey.command()) == KvOp.KEYS;
     marked[0] = slow ? MARK_OF_SLOW : MARK;
     System.arraycopy(body, 0, marked, 1, body.length);
     return marked;
+  }
+
+  /** The codec takes 64 MiB. Only the last reply can be large: see {@link Workspace#run}. */
+  private static boolean isLarge(Executed executed) {
+    List<Result> results = executed.results();
+    long last = results.isEmpty() ? 0 : results.get(results.size() - 1).reply().length;
+    return last > Workspace.LARGEST_REPLY / 2
+        && last + executed.changes().values().stream().mapToLong(Changes::bytes).sum()
+            > Workspace.LARGEST_REPLY;
+  }
+
+  private static byte[] withReplyBehind(Executed executed) {
+    List<Result> results = new ArrayList<>(executed.results());
+    byte[] reply = results.remove(results.size() - 1).reply();
+    byte[] rest = bytes(new Executed(results, executed.changes()));
+    return ByteBuffer.allocate(1 + Integer.BYTES + rest.length + reply.length)
+        .put(MARK_OF_LARGE)
+        .putInt(rest.length)
+        .put(rest)
+        .put(reply)
+        .array();
+  }
+
+  private static Executed readWithReplyBehind(byte[] bytes) {
+    int from = 1 + Integer.BYTES;
+    int to = from + ByteBuffer.wrap(bytes).getInt(1);
+    Executed rest = read(Executed.class, Arrays.copyOfRange(bytes, from, to));
+    List<Result> results = new ArrayList<>(rest.results());
+    results.add(Result.of(Arrays.copyOfRange(bytes, to, bytes.length)));
+    return new Executed(results, rest.changes());
   }
 
   static boolean isMessage(byte[] bytes) {
@@ -42,7 +82,9 @@ final class Wire {
   /** Never throws, as that would stop a group for good. */
   static ShardMessage message(byte[] bytes) {
     try {
-      return read(ShardMessage.class, bytes);
+      return bytes.length > 0 && bytes[0] == MARK_OF_LARGE
+          ? readWithReplyBehind(bytes)
+          : read(ShardMessage.class, bytes);
     } catch (ClassCastException | IllegalArgumentException e) {
       return new Rejected("these bytes are no message of the sharded store");
     }

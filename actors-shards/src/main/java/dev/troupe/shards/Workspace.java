@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 final class Workspace {
   private static final int REPLY_BYTES = 4 << 20;
 
-  /** Beyond 64 MiB the answer could not be encoded, which would stop the group. */
-  private static final int LARGEST_REPLY = 48 << 20;
+  /** A larger reply travels beside its message, which nodes before revision 6 cannot read. */
+  static final int LARGEST_REPLY = 48 << 20;
 
   private static final byte[] TOO_LARGE =
       Resp.error("ERR executed, but a store of several groups has no reply over 48 MiB");
@@ -58,7 +58,9 @@ final class Workspace {
     long bytes = 0;
     for (int i = 0; i < operations.size() && bytes < REPLY_BYTES; i++) {
       Result result = runner.apply(operations.get(i));
-      results.add(result.reply().length > LARGEST_REPLY ? Result.of(TOO_LARGE) : result);
+      boolean fits =
+          result.reply().length <= LARGEST_REPLY || isOfRevision6(operations.get(i).command());
+      results.add(!fits ? Result.of(TOO_LARGE) : result);
       bytes += results.get(i).reply().length;
       if (!goesOn.test(i)) {
         break;
@@ -108,12 +110,13 @@ final class Workspace {
                 ? (key, expired) -> {}
                 : (key, row) -> changed.put(RowKey.of(key), row));
     messages.addAll(scratch.messages());
-    executed = op != KvOp.EXEC || !(Resp.isNull(reply) || isRefused(command, reply));
+    executed =
+        op != KvOp.EXEC || !(Resp.isNull(reply) || (isOfRevision6(command) && reply[0] == '-'));
     return reply;
   }
 
-  private static boolean isRefused(byte[] transaction, byte[] reply) {
-    return (transaction[1] & KvCommand.REVISION_6) != 0 && reply[0] == '-';
+  private static boolean isOfRevision6(byte[] command) {
+    return (command[1] & KvCommand.REVISION_6) != 0;
   }
 
   /** False if the last operation was a session's repeat or undone, or a watched key had changed. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.ReplyWalk;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -78,5 +79,22 @@ class LargeTransactionsTest extends StoreScene {
     assertThat(ask("exists" + (" " + A).repeat(4000))).isEqualTo(":4000");
     assertThat(ask("rename " + A + " " + B)).isEqualTo("+OK");
     assertMembersAgree();
+  }
+
+  @Test
+  void aScriptReturnsMoreThanTheCodecOrASessionTakes() {
+    String script =
+        "local t, s = {}, ('x'):rep(1000):rep(1000) for i = 1, 68 do t[i] = s end t[69] = redis.call('incr', KEYS[1]) return t";
+    byte[] reply =
+        world.await(send(KvCommand.ofRevision6(Said.command(0, "eval", script, "1", A), 0)));
+    List<byte[]> items = ReplyWalk.elements(reply);
+    assertThat(
+            items.stream()
+                .map(Said::shown)
+                .distinct()
+                .toList()
+                .equals(List.of("x".repeat(1_000_000), ":1")))
+        .isTrue();
+    assertThat(ask("incr " + A)).isEqualTo(":2");
   }
 }

@@ -21,9 +21,10 @@ final class Attempt {
   }
 
   /** In bytes copied, or what takes about as long: some seconds. */
-  private static final long MOST_WORK = 8L << 30;
+  private static final long MOST_WORK = 4L << 30;
 
   private static final int WORK_PER_COMMAND = 1024;
+  private static final int LARGE_REPLY = 1 << 20;
   private static final long LEAST_MEMORY = 128L << 20;
   private static final long MOST_MEMORY = 1L << 30;
 
@@ -33,6 +34,7 @@ final class Attempt {
   private final long eventBytesBefore;
   private long bytesBefore;
   private long work;
+  private boolean settled;
 
   private Attempt(Store store, long memory) {
     this.store = store;
@@ -61,8 +63,8 @@ final class Attempt {
   }
 
   /** Returns the reply, unless it is a refusal. */
-  static byte[] accept(byte[] reply) {
-    if (Refusals.isRefusal(reply)) {
+  byte[] accept(byte[] reply) {
+    if (!settled && Refusals.isRefusal(reply)) {
       throw new Refused(reply);
     }
     return reply;
@@ -71,6 +73,23 @@ final class Attempt {
   /** The bytes that a script's values may take. */
   long memory() {
     return memory;
+  }
+
+  /** A script holds such a reply, its source in the store, and perhaps a new copy there. */
+  long largestReply() {
+    return memory / 4 * 3;
+  }
+
+  /**
+   * Whether a script outside a transaction may return so many bytes. Laravel's returns all the jobs
+   * that it has moved, so the undo log makes room for a large reply.
+   */
+  boolean endsWithReplyOf(long bytes) {
+    settled = bytes > LARGE_REPLY && bytes <= largestReply();
+    if (settled) {
+      log.forget();
+    }
+    return bytes <= largestReply();
   }
 
   /** Executes one command that is no script. */

@@ -189,7 +189,7 @@ public final class KvStateMachine implements StateMachine {
     if (op == null) {
       return false;
     } else if (op.runsCommands() || op == KvOp.FLUSH) {
-      return true;
+      return op == KvOp.FLUSH || (command[1] & KvCommand.REVISION_6) != 0;
     }
     return op.isOfCollections()
         && (command[1] & Invocation.UNBOUNDED) != 0

@@ -73,7 +73,7 @@ final class ScriptCalls {
     byte[] reply = answer(command);
     if (share.attempt != null) {
       // A script that probes for a command may catch the error, and do without.
-      return reply[0] == '-' && Missing.isProbedFor(command) ? reply : Attempt.accept(reply);
+      return reply[0] == '-' && Missing.isProbedFor(command) ? reply : share.attempt.accept(reply);
     }
     metLimit |= reply[0] == '-' && LIMIT.matcher(new String(reply, ISO_8859_1)).lookingAt();
     return reply;

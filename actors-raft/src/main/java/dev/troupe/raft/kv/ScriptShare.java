@@ -44,7 +44,9 @@ final class ScriptShare {
 
   /** A reply that stays inside a script is bounded by the script's memory alone. */
   KvSettings limitsOfCall(KvSettings limits) {
-    return attempt == null ? limits : limits.withReplyBytes(interpreter.freeBytes());
+    return attempt == null
+        ? limits
+        : limits.withReplyBytes(Math.min(attempt.largestReply(), interpreter.freeBytes()));
   }
 
   CommandException outOfMemory() {

@@ -83,7 +83,7 @@ final class Scripts {
       return Resp.bulk(store.scripts().add(source));
     } catch (CommandException e) {
       byte[] error = Resp.error(e.getMessage());
-      return attempt == null ? error : Attempt.accept(error);
+      return attempt == null ? error : attempt.accept(error);
     }
   }
 
@@ -129,8 +129,10 @@ final class Scripts {
                 share.interpreter);
     long most = Math.min(room, limits.maxReplyBytes());
     if (share.attempt != null) {
-      byte[] reply = run.get();
-      return Attempt.accept(reply.length > most ? KvErrors.REPLY_TOO_LARGE : reply);
+      boolean alone = room == Long.MAX_VALUE;
+      share.interpreter.admitRepliesBy(
+          alone ? share.attempt::endsWithReplyOf : size -> size <= most);
+      return share.attempt.accept(run.get());
     }
     if (ask.has(KvCommand.TYPES)) {
       return wholeOrNot(store, run, calls, most);

@@ -67,6 +67,10 @@ final class UndoLog {
             table.forEach(e -> store.load(new Key().set(e.key), e.content, e.deadline, e.version)));
   }
 
+  void forget() {
+    steps.clear();
+  }
+
   /** The store must not log these changes in turn. */
   void undo() {
     steps.forEach(Runnable::run);

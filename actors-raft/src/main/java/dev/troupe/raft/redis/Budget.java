@@ -16,6 +16,9 @@ final class Budget {
   /** Who holds less than this is not to blame; it is served up to twice the limit. */
   private static final int SMALL = 16 * 1024;
 
+  /** Only a script returns more, and that must not cost it or others their connections. */
+  private static final int LARGEST_COUNTED = 24 << 20;
+
   private final LongAdder used = new LongAdder();
   private final AtomicLong expected = new AtomicLong();
   private final long limit;
@@ -27,6 +30,11 @@ final class Budget {
   /** The limit of the settings, but never more than a quarter of the heap, or it would not hold. */
   static Budget withinHeap(long limit) {
     return new Budget(Math.min(limit, Runtime.getRuntime().maxMemory() / 4));
+  }
+
+  /** The bytes for which one reply counts. */
+  static long counted(long replyBytes) {
+    return Math.min(replyBytes, LARGEST_COUNTED);
   }
 
   /** Counts bytes; negative ones are given back. */

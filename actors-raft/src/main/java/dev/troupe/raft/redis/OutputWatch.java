@@ -98,7 +98,7 @@ final class OutputWatch {
 
   private void account() {
     ChannelOutboundBuffer buffer = context.channel().unsafe().outboundBuffer();
-    long pending = buffer == null ? 0 : buffer.totalPendingWriteBytes();
+    long pending = buffer == null ? 0 : Budget.counted(buffer.totalPendingWriteBytes());
     budget.add(pending - accounted);
     accounted = pending;
   }

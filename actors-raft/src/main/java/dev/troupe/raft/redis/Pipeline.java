@@ -309,7 +309,7 @@ final class Pipeline {
     replyLeft(reply.length);
     if (call.request().bulky) {
       long faded = bulkyEstimate - (bulkyEstimate >> 3);
-      bulkyEstimate = Math.max(LEAST_ESTIMATE, Math.max(reply.length, faded));
+      bulkyEstimate = Math.max(LEAST_ESTIMATE, Math.max(Budget.counted(reply.length), faded));
     }
     return call.request().render(reply);
   }
@@ -403,12 +403,14 @@ final class Pipeline {
     return failuresEver.get();
   }
 
-  void replyArrived(int bytes) {
+  void replyArrived(int size) {
+    long bytes = Budget.counted(size);
     replyBytes.addAndGet(bytes);
     budget.add(bytes);
   }
 
-  void replyLeft(int bytes) {
+  void replyLeft(int size) {
+    long bytes = Budget.counted(size);
     replyBytes.addAndGet(-bytes);
     budget.add(-bytes);
   }

@@ -247,7 +247,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
 
   private void writeReplies() {
     byte[] reply = null;
-    while (context.channel().isWritable() && (reply = pipeline.poll()) != null) {
+    while (isWritable() && (reply = pipeline.poll()) != null) {
       if (reply.length > 0) {
         front.stats.written(reply);
         writer.write(reply);
@@ -299,8 +299,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     return !ending
         && !hubCommands.isBusy()
         && pipeline.hasRoom()
-        && context.channel().isWritable()
+        && isWritable()
         && !client.login.isPaused();
+  }
+
+  /** Many clients send a whole transaction before they read its first QUEUED. */
+  private boolean isWritable() {
+    return context.channel().isWritable()
+        || (transaction.isOpen()
+            && context.channel().bytesBeforeWritable() < front.settings.maxOutputBytes() / 4);
   }
 
   private void waited() {

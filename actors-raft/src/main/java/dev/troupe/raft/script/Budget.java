@@ -2,6 +2,7 @@ package dev.troupe.raft.script;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -44,6 +45,9 @@ public final class Budget {
   /** The scripts whose compilation is paid for, by their source. */
   final Map<String, Script> compiled = new HashMap<>();
 
+  /** Null if a reply counts as the script's memory. */
+  LongPredicate admitsReply;
+
   private long mostSteps;
   private final long mostBytes;
   private int exceeded;
@@ -76,6 +80,17 @@ public final class Budget {
     Budget budget = new Budget(FIRST_STEPS, mostBytes);
     budget.collects = true;
     return budget;
+  }
+
+  /** For work that is paid for already. */
+  static Budget unlimited() {
+    return new Budget(Long.MAX_VALUE, Long.MAX_VALUE);
+  }
+
+  /** The judge gets the size of each reply before that is made. No limit strikes after its yes. */
+  @InternalApi
+  public void admitRepliesBy(LongPredicate judge) {
+    admitsReply = judge;
   }
 
   /** The memory that the running script did not hold when that was last measured. */

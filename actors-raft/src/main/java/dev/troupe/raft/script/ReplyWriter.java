@@ -1,19 +1,29 @@
 package dev.troupe.raft.script;
 
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /** Turns the result of a script into a reply, by Redis' rules. It calls no metamethod. */
 final class ReplyWriter {
   private static final int MAX_ERROR = 64 << 10;
 
   private final Budget budget;
-  private final Buffer out;
+  private final Consumer<String> out;
+  private final IntConsumer types;
   private final boolean resp3;
   private final boolean scriptResp3;
 
-  ReplyWriter(Budget budget, int clientProtocol, int scriptProtocol) {
+  private ReplyWriter(
+      Budget budget,
+      int clientProtocol,
+      int scriptProtocol,
+      Consumer<String> out,
+      IntConsumer types) {
     this.budget = budget;
-    out = new Buffer(budget);
+    this.out = out;
+    this.types = types;
     resp3 = clientProtocol == 3;
     scriptResp3 = scriptProtocol == 3;
   }
@@ -27,9 +37,31 @@ final class ReplyWriter {
     return text.replace('\r', ' ').replace('\n', ' ');
   }
 
-  byte[] reply(Object value) {
-    write(value, 0);
-    return Values.bytes(out.toString());
+  static byte[] reply(Object value, Budget budget, int client, int script) {
+    if (budget.admitsReply == null) {
+      Buffer text = new Buffer(budget);
+      new ReplyWriter(budget, client, script, text::add, text::addByte).write(value, 0);
+      return Values.bytes(text.toString());
+    }
+    // Measures first, since a growing buffer takes several times the reply's size.
+    long[] size = {0};
+    Consumer<String> count =
+        part -> {
+          budget.steps(1 + part.length() / 64);
+          size[0] += part.length();
+        };
+    new ReplyWriter(budget, client, script, count, type -> size[0]++).write(value, 0);
+    if (!budget.admitsReply.test(size[0]))
+      return error("TOOLARGE the script's reply of " + size[0] + " bytes is over the limit");
+    ByteBuffer all = ByteBuffer.allocate((int) size[0]);
+    new ReplyWriter(
+            Budget.unlimited(),
+            client,
+            script,
+            part -> all.put(Values.bytes(part)),
+            type -> all.put((byte) type))
+        .write(value, 0);
+    return all.array();
   }
 
   private void write(Object value, int depth) {
@@ -39,7 +71,7 @@ final class ReplyWriter {
     else if (value instanceof Table table) table(table, depth + 1);
     else if (value instanceof Boolean truth && scriptResp3 && resp3) line('#', truth ? "t" : "f");
     else if (value instanceof Boolean truth && (scriptResp3 || truth)) number(':', truth ? 1 : 0);
-    else out.add(resp3 ? "_\r\n" : "$-1\r\n");
+    else out.accept(resp3 ? "_\r\n" : "$-1\r\n");
   }
 
   private void table(Table table, int depth) {
@@ -95,7 +127,8 @@ final class ReplyWriter {
 
   private void bulk(char type, String text) {
     number(type, text.length());
-    out.add(text).add("\r\n");
+    out.accept(text);
+    out.accept("\r\n");
   }
 
   private void number(char type, long number) {
@@ -103,6 +136,8 @@ final class ReplyWriter {
   }
 
   private void line(char type, String text) {
-    out.addByte(type).add(text).add("\r\n");
+    types.accept(type);
+    out.accept(text);
+    out.accept("\r\n");
   }
 }

@@ -49,7 +49,7 @@ final class Run {
       globals = BaseLibrary.globals(list(keys), list(args), budget);
       try {
         Object result = callForOne(Closure.ofChunk(script.code(), globals));
-        return new ReplyWriter(budget, protocol, redis.protocol()).reply(result);
+        return ReplyWriter.reply(result, budget, protocol, redis.protocol());
       } catch (ScriptError e) {
         return failure(script, message(caught(e, 0)));
       }

@@ -81,6 +81,7 @@ class AllOrNothingTest {
           TOOLARGE    | for i = 1, 100 do redis.call('setrange', i, 1e6, 'x') redis.call('flushall') end
           TOOLARGE    | local s = string.rep('x', 1e6) for i = 1, 40 do redis.call('publish', 'c', s) end
           TOOLARGE    | while true do redis.pcall('restore', 'k', 0, 'x') end
+          TOOLARGE    | local t, s = {}, ('x'):rep(1e6) for i = 1, 101 do t[i] = s end return t
           UNSUPPORTED | redis.pcall('sort', 'list')
           UNSUPPORTED | redis.call('hexpire', 'h', 1)
           UNSUPPORTED | redis.call('info')
@@ -130,9 +131,9 @@ class AllOrNothingTest {
   }
 
   @Test
-  void aReplyWithinAScriptMayBeLargerThanAClientGets() {
+  void aScriptMayReadAndReturnMoreThanACommand() {
     fill();
-    assertThat(eval("return #redis.call('lrange', 'list', 0, -1)")).isEqualTo(":2");
+    assertThat(eval("return redis.call('lrange', 'list', 0, -1)")).hasSize(6004);
   }
 
   @Test
