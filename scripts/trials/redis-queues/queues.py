@@ -26,8 +26,8 @@ PROGRAMS = {
 LEASE_SECONDS = 5
 JOBS_AROUND_A_FAULT = 30
 
-# These pop a job before they note it as taken, so one whose reply dies with the node is gone, in Redis too.
-POP_FIRST = ("celery", "resque", "sidekiq")
+# These do not get back a job whose reply dies with the node, on Redis either.
+MAY_LOSE_ONE = ("celery", "groupmq", "resque", "sidekiq")
 
 
 class Queue(Library):
@@ -137,6 +137,6 @@ def dead_node(side, options):
                 (queue.folder / "stop").touch()
             lagging(set(queues) - set(stuck), lambda queue: queue.processes["producer"].poll() == 0 and not queue.lost(), 80)
         for queue in queues:
-            side.check(queue not in stuck and len(queue.lost()) <= (queue.name in POP_FIRST),
+            side.check(queue not in stuck and len(queue.lost()) <= (queue.name in MAY_LOSE_ONE),
                        f"{queue.name}: {'STUCK, ' * (queue in stuck)}{queue.figures()}")
         side.check(not other.errors, other)

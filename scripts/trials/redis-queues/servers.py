@@ -44,7 +44,8 @@ def pid_at(port):
 class Cluster:
     """Three nodes of `troupe up` with only the store. A node is known by its Redis port."""
 
-    def __init__(self, options, folder="data", launcher=TROUPE):
+    def __init__(self, options, folder="data", launcher=TROUPE, java_options=None):
+        self.java_options = [f"--java-options={java_options}"] if java_options else []
         self.base_port = options.base_port
         self.groups = options.groups
         self.ports = [self.base_port + 10 * n for n in (1, 2, 3)]
@@ -56,7 +57,7 @@ class Cluster:
         (self.data / "troupe.conf").write_text("troupe.node.roles = [store]\n")
         groups = ["--groups", self.groups] if self.groups > 1 else []
         try:
-            self.troupe("up", "--detach", "--base-port", self.base_port, *groups)
+            self.troupe("up", "--detach", "--base-port", self.base_port, *groups, *self.java_options)
         except BaseException:
             self.__exit__()
             raise

@@ -69,7 +69,9 @@ class Redis(Side):
 
 @contextmanager
 def store(options):
-    with Cluster(options):
+    # The default heap holds 250 MB, which is too little for RQ's backlog.
+    large = options.part in (None, "backlog") and "rq" in (options.names or ["rq"])
+    with Cluster(options, java_options="-Xmx2g -XX:+UseG1GC" if large else None):
         yield Store(options)
 
 

@@ -69,12 +69,11 @@ const libraries = {
     const options = { namespace: "jobs", autoBatch: !lease && { size: 1000 }, ...leases("jobTimeoutMs") };
     const queue = new Queue({ redis: new Redis(connection), ...options });
     const handler = (job) => perform(job.data.number);
-    // By default it fails a job at its first stall.
-    const upkeep = { maxStalledCount: 2, ...leases("stalledInterval") };
     return {
       add: (number) => queue.add({ groupId: `g${number % 1000}`, data: { number } }),
       count: () => queue.getWaitingCount(),
-      work: () => new Worker({ queue, handler, ...upkeep }).run(),
+      // If a fetch finds a stalled job before this check does, the job's group stays blocked, on Redis too.
+      work: () => queue.checkStalledJobs(Date.now(), 0, 2).then(() => new Worker({ queue, handler }).run()),
     };
   },
 };

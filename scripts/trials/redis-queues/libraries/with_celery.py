@@ -36,4 +36,6 @@ def count():
         return connection.default_channel.queue_declare("celery", passive=True).message_count
 
 
-play(task.delay, add_all, count, lambda: app.worker_main(["worker"]))
+# With these features a worker may take no jobs after a reconnection, on Redis too.
+WORKER = ["worker", "--without-mingle", "--without-gossip", "--without-heartbeat"]
+play(task.delay, add_all, count, lambda: app.worker_main(WORKER))

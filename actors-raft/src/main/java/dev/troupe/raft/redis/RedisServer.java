@@ -277,7 +277,11 @@ public final class RedisServer {
           server -> {
             Sentinel sentinel =
                 new Sentinel(
-                    masterName, peers, new EventLoopOfHub(server.eventLoop()), this::closeClients);
+                    masterName,
+                    front.settings.requestTimeout(),
+                    peers,
+                    new EventLoopOfHub(server.eventLoop()),
+                    this::closeClients);
             front.sentinelPort = number(server);
             front.sentinel = sentinel;
             sentinel.start();
@@ -296,17 +300,21 @@ public final class RedisServer {
       Optional.ofNullable(front.sentinel).ifPresent(Sentinel::expectClients);
     }
 
+    /** One by one, since a group that has closed some of its channels takes no new ones. */
     private void closeClients(boolean atSentinelPort) {
       Port kind = atSentinelPort ? Port.SENTINEL : Port.REDIS;
-      var unused =
-          front
-              .sockets
-              .channels()
-              .close(
-                  channel -> {
-                    RedisConnection connection = channel.pipeline().get(RedisConnection.class);
-                    return connection != null && connection.port() == kind;
-                  });
+      for (Channel channel : front.sockets.channels()) {
+        // On its own loop, where a connection that was just accepted is set up first.
+        channel
+            .eventLoop()
+            .execute(
+                () -> {
+                  RedisConnection connection = channel.pipeline().get(RedisConnection.class);
+                  if (connection != null && connection.port() == kind) {
+                    connection.shutDown();
+                  }
+                });
+      }
     }
 
     private static int number(Channel server) {

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.raft.redis.sentinel.Peers;
 import dev.troupe.raft.redis.sentinel.SentinelSettings;
+import dev.troupe.testing.Await;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SentinelPortTest implements Peers {
@@ -33,7 +36,7 @@ class SentinelPortTest implements Peers {
 
   @Override
   public Optional<String> leader() {
-    return Optional.of(leader);
+    return Optional.ofNullable(leader);
   }
 
   @Override
@@ -90,6 +93,24 @@ class SentinelPortTest implements Peers {
     leader = "n2";
     assertThat(sentinel.reply())
         .isEqualTo("[pmessage, *, +switch-master, shop n1.test 7410 n2.test 7410]");
+  }
+
+  @Test
+  @Tag("slow")
+  void onlyTheSentinelPortClosesWithoutALeaderAndBothTakeClientsAfterwards() {
+    leader = null;
+    assertThat(sentinel.commands("SENTINEL MASTERS").replyOrEnd()).isEqualTo("closed");
+    assertThat(data.ask("PING")).isEqualTo("+PONG");
+    leader = "n2";
+    for (int each : List.of(port, redis.server.port())) {
+      Await.success(
+          Duration.ofSeconds(20),
+          () -> {
+            try (RawClient later = new RawClient(each)) {
+              return assertThat(later.ask("AUTH secret")).isEqualTo("+OK");
+            }
+          });
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.raft.redis.feed.Loop;
 import dev.troupe.raft.redis.feed.Topics;
 import dev.troupe.raft.redis.sentinel.Peers.Node;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 @InternalApi
 public final class Sentinel {
-  /** Closes connections of this node, so that their clients turn to another. */
+  /** Closes connections of this node after their replies, so that their clients turn to another. */
   @InternalApi
   public interface Connections {
     void close(boolean atSentinelPort);
@@ -43,6 +44,7 @@ public final class Sentinel {
   static final long DOWN_MILLIS = DOWN_TICKS * TICK_MILLIS;
 
   private final String masterName;
+  private final long patienceTicks;
   private final Peers peers;
   private final Loop loop;
   private final Connections connections;
@@ -59,8 +61,11 @@ public final class Sentinel {
   private volatile boolean hasClients;
   private volatile boolean stopped;
 
-  public Sentinel(String masterName, Peers peers, Loop loop, Connections connections) {
+  public Sentinel(
+      String masterName, Duration requestTimeout, Peers peers, Loop loop, Connections connections) {
     this.masterName = masterName;
+    // Until commands are about to fail, a time without a leader only delays them.
+    this.patienceTicks = requestTimeout.toMillis() / TICK_MILLIS - DOWN_TICKS;
     this.peers = peers;
     this.loop = loop;
     this.connections = connections;
@@ -145,7 +150,7 @@ public final class Sentinel {
       connections.close(true);
     }
     withoutLeader = isLongAgo(leaderTick);
-    if (withoutLeader && hasClients) {
+    if (withoutLeader && hasClients && ticks - leaderTick > patienceTicks) {
       hasClients = false;
       LOG.warn("No leader is known: closing Redis clients, so that they ask the sentinels again");
       connections.close(false);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.redis.feed.Loop;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,8 @@ class SentinelTest implements Peers, Loop {
   private final List<String> named = new ArrayList<>();
   private final List<String> closed = new ArrayList<>();
   private final Sentinel sentinel =
-      new Sentinel("m", this, this, own -> closed.add(own ? "sentinel" : "redis"));
+      new Sentinel(
+          "m", Duration.ofSeconds(30), this, this, own -> closed.add(own ? "sentinel" : "redis"));
   private Optional<String> leader = Optional.of("n1");
   private Runnable timer;
 
@@ -101,6 +103,8 @@ class SentinelTest implements Peers, Loop {
     askForMaster();
     pass(20_000);
     assertThat(named).containsExactly("none");
+    assertThat(closed).as("while commands still wait").containsExactly("sentinel");
+    pass(60_000);
     assertThat(closed).containsExactly("sentinel", "redis");
     assertThat(sentinel.isWithoutMaster()).isTrue();
     leader = Optional.of("n3");
@@ -111,7 +115,7 @@ class SentinelTest implements Peers, Loop {
   @Test
   void aNodeThatNoSentinelHasNamedKeepsItsRedisClients() {
     leader = Optional.empty();
-    pass(20_000);
+    pass(60_000);
     assertThat(closed).containsExactly("sentinel");
   }
 
