@@ -279,9 +279,9 @@ class ShardsTest {
     String typed =
         "multi\nset a 1\nset b "
             + large
-            + "x\nset c 1\nexec\nmulti\nset a 1\nsetrange b 1000000 x\nsetrange {b}2 1000000 x\nexec\nmulti\ndbsize\nexec\n";
+            + "x\nset c 1\nexec\nmulti\nset a 1\nsetrange b 1000000 x\nsetrange {b}2 2000000 x\nexec\nmulti\ndbsize\nexec\n";
     assertThat(RedisTools.run(folder, trio.redisPort(0), typed, RedisTools.CLI))
-        .containsSubsequence("max-value-bytes", "EXECABORT", "max-command-bytes", "stands alone");
+        .containsSubsequence("max-value-bytes", "EXECABORT", "is undone", "stands alone");
     assertThat(plain.dbSize()).isZero();
     List.of("a", "b", "c").forEach(key -> plain.set(key, large));
     assertThat(plain.mget("a", "b", "c")).containsOnly(large);

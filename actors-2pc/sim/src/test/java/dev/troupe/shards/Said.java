@@ -48,7 +48,7 @@ record Said(List<String> words, int database) implements Words {
   }
 
   static byte[] multi(byte[]... commands) {
-    return KvCommand.encode(KvOp.EXEC, KvCommand.REVISED, 0, 0, commands);
+    return KvCommand.encode(KvOp.EXEC, KvCommand.REVISED | KvCommand.REVISION_6, 0, 0, commands);
   }
 
   /** The strings and scores in a reply, or else its one line. */

@@ -40,6 +40,8 @@ public final class Refusals {
           "\\S+ attempt to call field '(dump|new|acl_check_cmd)' \\(a nil",
           "\\S+ integral size \\d+ is larger than limit of 8");
 
+  private static final Pattern UNKNOWN_COMMAND = errors("Unknown Redis command");
+
   private static final int HEAD_BYTES = 256;
 
   private Refusals() {}
@@ -50,6 +52,15 @@ public final class Refusals {
 
   public static boolean isRefusal(byte[] reply) {
     return begins(coded(reply), CODED);
+  }
+
+  /** True for a refusal that begins with ERR. */
+  static boolean lacksCode(byte[] reply) {
+    return begins(reply, LIMIT) || begins(reply, MISSING);
+  }
+
+  static boolean isOfUnknownCommand(byte[] reply) {
+    return begins(reply, UNKNOWN_COMMAND);
   }
 
   /** Gives a refusal its code, and returns any other reply as it is. */

@@ -73,7 +73,7 @@ final class ScriptCalls {
     byte[] reply = answer(command);
     if (share.attempt != null) {
       // A script that probes for a command may catch the error, and do without.
-      return reply[0] == '-' && Missing.isProbedFor(command) ? reply : share.attempt.accept(reply);
+      return Refusals.isOfUnknownCommand(reply) ? reply : share.attempt.accept(reply);
     }
     metLimit |= reply[0] == '-' && LIMIT.matcher(new String(reply, ISO_8859_1)).lookingAt();
     return reply;
@@ -158,7 +158,7 @@ final class ScriptCalls {
     }
     if (Command.grows(form.flags(), command)) {
       if (access == Access.SHRINK && !hasWritten) { // as in Redis: never half-way
-        throw share.outOfMemory();
+        throw CommandException.outOfMemory();
       }
       if (share.attempt == null) {
         share.checkGrowth();

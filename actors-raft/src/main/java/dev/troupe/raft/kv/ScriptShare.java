@@ -21,7 +21,7 @@ final class ScriptShare {
   final Budget interpreter;
   final Random random;
   final Attempt attempt; // null before revision 6
-  boolean metFullStore;
+
   private final Store store;
   private long bytesBefore;
   private long work;
@@ -47,11 +47,6 @@ final class ScriptShare {
     return attempt == null
         ? limits
         : limits.withReplyBytes(Math.min(attempt.largestReply(), interpreter.freeBytes()));
-  }
-
-  CommandException outOfMemory() {
-    metFullStore = true;
-    return CommandException.outOfMemory();
   }
 
   /** Counts work that is about to be done. */

@@ -49,11 +49,6 @@ final class Scripts {
         : apply(store, ask, time, Long.MAX_VALUE, null);
   }
 
-  /** True if a script of this entry could not write, because the store is full. */
-  boolean metFullStore() {
-    return share != null && share.metFullStore;
-  }
-
   /** Lets go of the entry's undo log. */
   void endEntry() {
     share = null;
@@ -132,7 +127,10 @@ final class Scripts {
       boolean alone = room == Long.MAX_VALUE;
       share.interpreter.admitRepliesBy(
           alone ? share.attempt::endsWithReplyOf : size -> size <= most);
-      return share.attempt.accept(run.get());
+      byte[] reply = run.get();
+      // A refused command has ended the run already, so any other code than ERR is the script's
+      // own.
+      return Refusals.lacksCode(reply) ? share.attempt.accept(reply) : reply;
     }
     if (ask.has(KvCommand.TYPES)) {
       return wholeOrNot(store, run, calls, most);
@@ -171,7 +169,7 @@ final class Scripts {
   }
 
   /** A script with a shebang has declared what it does, and is refused before it runs. */
-  private ScriptCalls.Access access(KvReader ask, ScriptEngine.Checked script)
+  private static ScriptCalls.Access access(KvReader ask, ScriptEngine.Checked script)
       throws CommandException {
     if (script.noWrites() || ask.has(KvCommand.READ_ONLY) && !script.shebang()) {
       return ScriptCalls.Access.READ;
@@ -182,7 +180,7 @@ final class Scripts {
     }
     boolean full = ask.has(KvCommand.STORE_FULL);
     if (full && script.shebang() && !script.flags().contains("allow-oom")) {
-      throw share.outOfMemory();
+      throw CommandException.outOfMemory();
     }
     return full && !script.shebang() ? ScriptCalls.Access.SHRINK : ScriptCalls.Access.WRITE;
   }

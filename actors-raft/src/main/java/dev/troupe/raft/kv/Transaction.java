@@ -82,9 +82,7 @@ final class Transaction {
         Scripts.handles(op)
             ? scripts.apply(store, one, time, room, attempt)
             : attempt.execute(one, time);
-    if (scripts.metFullStore()) { // a full Redis refuses the whole transaction too
-      throw new Attempt.Refused(Resp.error(CommandException.outOfMemory().getMessage()));
-    } else if (reply.length > room) {
+    if (reply.length > room) {
       throw new Attempt.Refused(KvErrors.REPLY_TOO_LARGE);
     }
     return reply;

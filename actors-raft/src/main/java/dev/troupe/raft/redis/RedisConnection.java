@@ -2,6 +2,7 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.Refusals;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Resp2;
 import io.netty.buffer.ByteBuf;
@@ -28,6 +29,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     SLOTS,
     SENTINEL
   }
+
+  private static final int SILENCE_SECONDS = 5;
 
   private final Front front;
   private final Port port;
@@ -118,6 +121,26 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     return front.refusals.note(reply, client.address);
   }
 
+  /**
+   * phpredis 5 overlooks an error of EXEC and waits for the commands' replies, perhaps for ever. It
+   * raises an exception when the connection ends, which costs an idle client only a new one.
+   */
+  private byte[] notedOfExec(byte[] reply) {
+    if (Refusals.isRefusal(reply) && client.isResp2() && client.libraryName.isEmpty()) {
+      long active = client.activeNanos;
+      Runnable closeIfSilent =
+          () -> {
+            if (client.activeNanos == active
+                && client.lastCommand.equals("exec")
+                && pipeline.outstanding() == 0) {
+              close("it is silent after a refused EXEC, and may wait for more replies", false);
+            }
+          };
+      var unused = context.executor().schedule(closeIfSilent, SILENCE_SECONDS, TimeUnit.SECONDS);
+    }
+    return noted(reply);
+  }
+
   /** Adds a message for a subscriber, which CLIENT REPLY does not silence. */
   void push(byte[] message) {
     pipeline.add(message);
@@ -139,7 +162,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     if (!client.wantsReply()) {
       request.silence();
     }
-    request.countIn(executing, this::noted);
+    request.countIn(executing, client.lastCommand.equals("exec") ? this::notedOfExec : this::noted);
     request.mayBeLarge = front.hasRevision6();
     pipeline.add(request);
   }

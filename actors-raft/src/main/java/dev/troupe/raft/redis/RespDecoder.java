@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import dev.troupe.raft.kv.KvSettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.util.stream.Stream;
 
 /**
  * Finds the commands in what a client sends: in one pass, without a copy, from pieces of any size.
@@ -241,11 +242,18 @@ final class RespDecoder {
   private void checkLimits() {
     total += bulk;
     int largest = Math.max(limits.maxValueBytes(), limits.maxKeyBytes());
-    if (bulk > largest) {
+    if (bulk > largest && !isArgumentOfScript()) {
       refuse("max-value-bytes", limits.maxValueBytes());
     } else if (total > limits.maxCommandBytes()) {
       refuse("max-command-bytes", limits.maxCommandBytes());
     }
+  }
+
+  /** It may hold many values, such as a bulk of jobs in JSON. */
+  private boolean isArgumentOfScript() {
+    return command.count() > 2
+        && Stream.of("eval", "evalsha", "eval_ro", "evalsha_ro")
+            .anyMatch(name -> command.is(0, name));
   }
 
   private void refuse(String key, int limit) {

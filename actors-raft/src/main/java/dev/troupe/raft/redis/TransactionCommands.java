@@ -82,6 +82,11 @@ final class TransactionCommands {
     connection.reply(Resp.OK);
   }
 
+  /** Such a script would fail alone. A full Redis refuses to queue it too. */
+  private static boolean mayMeetFullStore(byte[] script) {
+    return (script[1] & (KvCommand.STORE_FULL | KvCommand.READ_ONLY)) == KvCommand.STORE_FULL;
+  }
+
   /** True if the command is executed though a transaction is open. */
   static boolean isNotQueued(CommandSpec spec, RespCommand c) {
     return NOT_QUEUED.contains(spec.name()) || spec.name().equals("troupe.do") && c.is(2, "exec");
@@ -97,6 +102,10 @@ final class TransactionCommands {
     try {
       if (spec.body() instanceof OnKeys onKeys && !spec.looksAtAllKeys()) {
         Request request = CommandTable.encode(connection, spec, onKeys, c);
+        if (KvCommand.op(request.payload) == KvOp.EVAL && mayMeetFullStore(request.payload)) {
+          transaction.noteScript(spec.name().equals("eval") ? c.bytes(1) : null);
+          throw connection.front().whyFull();
+        }
         transaction.queue(request, spec.grows(c));
       } else if (spec.body() instanceof Immediate immediate) {
         transaction.queue(immediate.reply(c));

@@ -52,7 +52,7 @@ final class ReplyWriter {
         };
     new ReplyWriter(budget, client, script, count, type -> size[0]++).write(value, 0);
     if (!budget.admitsReply.test(size[0]))
-      return error("TOOLARGE the script's reply of " + size[0] + " bytes is over the limit");
+      throw new Budget.Exceeded("a reply's size with " + size[0] + " bytes");
     ByteBuffer all = ByteBuffer.allocate((int) size[0]);
     new ReplyWriter(
             Budget.unlimited(),

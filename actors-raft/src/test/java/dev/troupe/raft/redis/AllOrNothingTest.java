@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A limit or a missing feature undoes a whole transaction or script; Redis' own errors do not. */
 class AllOrNothingTest {
   private final Redis redis =
-      Redis.start("troupe.kv { max-reply-bytes = 4000, max-bytes = 128 MiB }");
+      Redis.start(
+          "troupe.kv { max-reply-bytes = 4000, max-bytes = 128 MiB, max-command-bytes = 2 MiB }");
   private final RawClient client = redis.connect();
 
   @AfterEach
@@ -118,6 +119,19 @@ class AllOrNothingTest {
   }
 
   @Test
+  void aScriptMayUseAnyCodeAndProbeTheServer() {
+    assertThat(
+            eval("redis.call('incr', 'n') redis.pcall('info') return {err = 'UNSUPPORTED type'}"))
+        .isEqualTo("-UNSUPPORTED type");
+    assertThat(client.ask("GET n")).isEqualTo("1");
+  }
+
+  @Test
+  void anArgumentOfAScriptMayBeLargerThanAValue() {
+    assertThat(client.ask("EVAL return#ARGV[1] 0 " + "x".repeat(1_500_000))).isEqualTo(":1500000");
+  }
+
+  @Test
   void aMissingOptionSpoilsItsTransaction() {
     assertThat(exec("SET a 1", "OBJECT IDLETIME a")).startsWith("-EXECABORT");
   }
@@ -126,7 +140,7 @@ class AllOrNothingTest {
   void aFullStoreRefusesTheWholeTransactionOfScripts() {
     fill();
     redis.group.usage.limitGrowth(() -> Optional.of("the disk is full"));
-    assertThat(exec("DEL kept", "EVAL redis.call('set','a',1) 0")).startsWith("-OOM ");
+    assertThat(exec("DEL kept", "EVAL redis.call('set','a',1) 0")).startsWith("-EXECABORT ");
     assertUnchangedAndCounted();
   }
 

@@ -283,9 +283,11 @@ class PipelineTest {
 
   @Test
   void saysWhenTooManyRepliesWait() {
-    batch(get(), get());
-    byte[] large = new byte[SETTINGS.maxOutputBytes()];
-    answer(1, large);
+    batch(get(), get(), get(), get(), get());
+    byte[] large = new byte[SETTINGS.maxOutputBytes() / 4];
+    for (int i = 1; i <= 4; i++) {
+      answer(i, large);
+    }
     assertThat(pipeline.isOverflowing()).isFalse();
     answer(0);
     assertThat(pipeline.isOverflowing()).isTrue();
