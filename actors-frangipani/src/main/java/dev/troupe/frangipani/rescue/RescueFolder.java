@@ -160,6 +160,7 @@ public final class RescueFolder implements Rescue {
         paths.add(new LostPath(rest.path(), null, line(loss, rest)));
       }
       where = "saving them has failed (" + e + "), so see the workstation's log";
+      where += folder == null ? "" : " and " + folder;
     }
     paths.forEach(it -> log.accept(it.text()));
     String text = "%s changed paths on %s: %s".formatted(paths.size(), host(), where);

@@ -16,9 +16,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.pekko.annotation.InternalApi;
@@ -29,102 +31,147 @@ import org.apache.pekko.annotation.InternalApi;
  * folder, which may be the mount itself.
  */
 @InternalApi
-public final class MountLosses {
-  private static final String UNTOLD = ".untold";
-  private static final String TOLD = ".told";
+public final class MountLosses implements MountPoint.Losses {
+  /** Takes the records while the disk is full. */
+  private static final Path MEMORY = Path.of("/dev/shm");
+
   private static final int MOST_LINES = 50;
 
-  /** A loss, and the file that records it. */
-  public record Entry(Path file, SavedLoss loss) {
-    /** True once {@code fs unmount} has failed for it. */
-    public boolean isTold() {
-      return file.toString().endsWith(TOLD);
+  /** The ending of a record's name. */
+  public enum Mark {
+    NEW,
+    /** {@code fs status} has named it, perhaps only to a monitor. */
+    SHOWN,
+    /** {@code fs unmount} has failed for it. */
+    TOLD
+  }
+
+  /** A loss, and its record's path without the ending. */
+  public record Entry(Path stem, Mark mark, SavedLoss loss) {
+    private Path file(Mark ending) {
+      return Path.of(stem + "." + ending);
+    }
+
+    /** A folder that nobody has heard of may have vanished with a reboot. */
+    private boolean isSettled() {
+      return mark != Mark.NEW && SavedLoss.isSettled(loss.folder());
     }
   }
 
-  private final Path records;
+  /** The failure of {@link #requireTold}. */
+  public static final class UntoldException extends IOException {
+    private UntoldException(List<SavedLoss> losses) {
+      super("changes were lost" + describe(losses));
+    }
+  }
+
+  private final List<Path> places;
   private final String prefix;
   private final int user;
   private final Queue<SavedLoss> unrecorded = new ConcurrentLinkedQueue<>();
 
   public MountLosses(MountPoint point) {
-    this(RescueFolder.defaultParent(), point.folder(), MountPoint.user());
+    this(List.of(RescueFolder.defaultParent(), MEMORY), point.folder(), MountPoint.user());
   }
 
-  MountLosses(Path parent, Path mount, int user) {
+  MountLosses(List<Path> parents, Path mount, int user) {
     this.user = user;
-    records = parent.resolve("troupe-losses-" + Integer.toUnsignedString(user));
+    String name = "troupe-losses-" + Integer.toUnsignedString(user);
+    places = parents.stream().map(parent -> parent.resolve(name)).toList();
     prefix = UUID.nameUUIDFromBytes(mount.toString().getBytes(UTF_8)) + "-";
   }
 
   void add(SavedLoss loss) {
-    try {
-      Files.createDirectories(
-          records,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      if (!isOwn()) {
-        throw new IOException(records + " belongs to another account");
+    String name = prefix + System.currentTimeMillis() + "-" + UUID.randomUUID() + "." + Mark.NEW;
+    for (Path place : places) {
+      try {
+        Files.createDirectories(
+            place,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        if (!isOwn(place)) {
+          throw new IOException("it belongs to another account");
+        }
+        Disk.replace(
+            place.resolve(name), TextTable.encodable(Json.MAPPER.writeValueAsString(loss)));
+        return;
+      } catch (IOException e) {
+        MountProcess.log("the loss cannot be recorded in " + place + ": " + e);
       }
-      Disk.replace(
-          records.resolve(prefix + System.currentTimeMillis() + "-" + UUID.randomUUID() + UNTOLD),
-          TextTable.encodable(Json.MAPPER.writeValueAsString(loss)));
-    } catch (IOException e) {
-      unrecorded.add(loss);
-      MountProcess.log("`fs status` will not know of this loss: " + e);
     }
+    unrecorded.add(loss);
   }
 
-  private boolean isOwn() throws IOException {
-    return Files.isDirectory(records, NOFOLLOW_LINKS)
-        && Files.getAttribute(records, "unix:uid", NOFOLLOW_LINKS).equals(user);
+  private boolean isOwn(Path place) throws IOException {
+    return Files.isDirectory(place, NOFOLLOW_LINKS)
+        && Files.getAttribute(place, "unix:uid", NOFOLLOW_LINKS).equals(user);
   }
 
-  /** The losses whose rescue folders are still there, the oldest first. */
+  /** The losses that no person has ended, the oldest first. */
   public List<Entry> list() throws IOException {
-    List<Entry> entries = new ArrayList<>();
-    if (isOwn()) {
-      try (DirectoryStream<Path> files =
-          Files.newDirectoryStream(records, prefix + "*{" + UNTOLD + "," + TOLD + "}")) {
-        for (Path file : files) {
-          read(file, entries);
+    return all().stream().filter(it -> !it.isSettled()).toList();
+  }
+
+  private List<Entry> all() throws IOException {
+    Map<Path, Entry> byName = new TreeMap<>();
+    for (Path place : places) {
+      if (isOwn(place)) {
+        for (Mark mark : Mark.values()) { // in this order, a record that is renamed is not missed
+          try (DirectoryStream<Path> files =
+              Files.newDirectoryStream(place, prefix + "*." + mark)) {
+            for (Path file : files) {
+              read(file, mark).ifPresent(entry -> byName.put(entry.stem().getFileName(), entry));
+            }
+          }
         }
       }
     }
-    entries.sort(Comparator.comparing(Entry::file));
-    return entries;
+    return List.copyOf(byName.values());
   }
 
-  private static void read(Path file, List<Entry> into) throws IOException {
+  private static Optional<Entry> read(Path file, Mark mark) throws IOException {
+    Path stem = Path.of(file.toString().substring(0, file.toString().lastIndexOf('.')));
     try {
-      SavedLoss loss = Json.MAPPER.readValue(Files.readString(file), SavedLoss.class);
-      if (SavedLoss.isSettled(loss.folder())) {
-        Files.delete(file);
-      } else {
-        into.add(new Entry(file, loss));
-      }
-    } catch (NoSuchFileException gone) {
-      // Another command has just dealt with it.
+      return Optional.of(
+          new Entry(stem, mark, Json.MAPPER.readValue(Files.readString(file), SavedLoss.class)));
+    } catch (NoSuchFileException renamed) {
+      return Optional.empty();
     } catch (IOException e) {
-      throw new IOException("the record of a loss cannot be read: " + file + ": " + e, e);
+      throw new IOException(
+          "the record of a loss is damaged; read and delete " + file + ": " + e, e);
     }
   }
 
-  /** Fails with the names of the lost files, unless a person has been told of all. */
+  @Override
+  public boolean isEmpty() throws IOException {
+    return all().isEmpty();
+  }
+
+  @Override
   public void requireTold() throws IOException {
     List<SavedLoss> untold = new ArrayList<>(unrecorded);
-    list().stream().filter(it -> !it.isTold()).forEach(it -> untold.add(it.loss()));
+    list().stream().filter(it -> it.mark() != Mark.TOLD).forEach(it -> untold.add(it.loss()));
     if (!untold.isEmpty()) {
-      throw new IOException("changes were lost" + describe(untold));
+      throw new UntoldException(untold);
     }
   }
 
-  public static void markTold(List<Entry> entries) throws IOException {
+  public static void mark(List<Entry> entries, Mark mark) throws IOException {
     for (Entry entry : entries) {
-      Path file = entry.file();
-      if (entry.loss().folder() == null) { // there is no folder whose deletion would end it
-        Files.delete(file);
-      } else {
-        Files.move(file, file.resolveSibling(file.getFileName().toString().replace(UNTOLD, TOLD)));
+      if (entry.mark().compareTo(mark) < 0) {
+        try {
+          Files.move(entry.file(entry.mark()), entry.file(mark));
+        } catch (NoSuchFileException renamed) {
+          // Another command has marked it. At worst it is told once more.
+        }
+      }
+    }
+  }
+
+  /** Between two mounts, forgets the settled losses, and the told ones without a rescue folder. */
+  public void prune() throws IOException {
+    for (Entry entry : all()) {
+      if (entry.isSettled() || (entry.mark() == Mark.TOLD && entry.loss().folder() == null)) {
+        Files.deleteIfExists(entry.file(entry.mark()));
       }
     }
   }
@@ -134,6 +181,7 @@ public final class MountLosses {
     StringBuilder text = new StringBuilder();
     for (SavedLoss loss : losses) {
       text.append("\nlost ").append(TextTable.visible(loss.summary()));
+      text.append(SavedLoss.isSettled(loss.folder()) ? "; that folder is gone" : "");
       loss.paths().stream()
           .limit(MOST_LINES)
           .forEach(path -> text.append("\n  ").append(TextTable.visible(path.text())));

@@ -3,11 +3,13 @@ package dev.troupe.app.frangipani;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.app.frangipani.MountLosses.Mark;
 import dev.troupe.frangipani.rescue.SavedLoss;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +21,7 @@ class MountLossesTest {
   }
 
   private MountLosses of(String mount) throws IOException {
-    return new MountLosses(parent, Path.of(mount), user());
+    return new MountLosses(List.of(parent), Path.of(mount), user());
   }
 
   private SavedLoss loss(String path, int paths) throws IOException {
@@ -37,7 +39,7 @@ class MountLossesTest {
     assertThat(of("/b").list()).isEmpty();
     assertThatThrownBy(of("/a")::requireTold).hasMessageContaining("/caf");
 
-    MountLosses.markTold(of("/a").list());
+    MountLosses.mark(of("/a").list(), Mark.TOLD);
     of("/a").requireTold();
     assertThat(of("/a").list()).extracting(MountLosses.Entry::loss).containsExactly(first);
 
@@ -46,14 +48,44 @@ class MountLossesTest {
     assertThatThrownBy(of("/a")::requireTold)
         .hasMessageNotContaining("/caf")
         .hasMessageEndingWith("and 9950 more");
-    MountLosses.markTold(of("/a").list());
+    MountLosses.mark(of("/a").list(), Mark.TOLD);
     Files.delete(Path.of(first.folder()));
     assertThat(of("/a").list()).extracting(MountLosses.Entry::loss).containsExactly(second);
   }
 
   @Test
+  void aLossWhoseFolderHasVanishedIsStillShownOnce() throws IOException {
+    SavedLoss loss = loss("/f", 1);
+    MountLosses losses = of("/a");
+    losses.add(loss);
+    Files.delete(Path.of(loss.folder()));
+    losses.prune();
+    assertThatThrownBy(losses::requireTold).hasMessageContaining("that folder is gone");
+
+    MountLosses.mark(losses.list(), Mark.SHOWN);
+    losses.requireTold();
+    assertThat(losses.isEmpty()).isFalse();
+    losses.prune();
+    assertThat(losses.isEmpty()).isTrue();
+  }
+
+  @Test
+  void theSecondPlaceTakesALossWithoutCopiesUntilTheUnmount() throws IOException {
+    Path unusable = Files.createFile(parent.resolve("file"));
+    MountLosses losses = new MountLosses(List.of(unusable, parent), Path.of("/a"), user());
+    losses.add(new SavedLoss(null, "saving has failed", loss("/f", 1).paths()));
+    MountLosses.mark(losses.list(), Mark.SHOWN);
+    assertThatThrownBy(losses::requireTold).hasMessageContaining("/f: lost");
+
+    MountLosses.mark(losses.list(), Mark.TOLD);
+    assertThat(losses.list()).hasSize(1);
+    losses.prune();
+    assertThat(losses.list()).isEmpty();
+  }
+
+  @Test
   void aLossThatCannotBeRecordedStillFailsTheMountsEnd() throws IOException {
-    MountLosses losses = new MountLosses(parent, Path.of("/a"), user() + 1);
+    MountLosses losses = new MountLosses(List.of(parent), Path.of("/a"), user() + 1);
     losses.add(loss("/f", 1));
 
     assertThat(losses.list()).isEmpty();

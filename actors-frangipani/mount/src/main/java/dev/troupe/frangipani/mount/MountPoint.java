@@ -25,7 +25,7 @@ public final class MountPoint {
   private static final String HELPER = "fusermount3";
   private static final Path DEVICE = Path.of("/dev/fuse");
   private static final Pattern LINE =
-      Pattern.compile(SOURCE + "(\\d{1,9}) (\\S+) fuse\\.troupe .*");
+      Pattern.compile(SOURCE + "(\\d{1,9}) (\\S+) fuse\\.troupe (?:.*,user_id=(\\d+))?.*");
   private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(5);
   private static final int MOST_LINKS = 40;
@@ -38,9 +38,12 @@ public final class MountPoint {
     UNMOUNTED
   }
 
-  /** A check between an unmount's sync and its end. The mount stays if it throws. */
-  public interface Check {
-    void run() throws IOException;
+  /** The lost changes that the mount has recorded. */
+  public interface Losses {
+    boolean isEmpty() throws IOException;
+
+    /** Fails with the names of the lost files, unless a person has been told of all. */
+    void requireTold() throws IOException;
   }
 
   private final Path folder;
@@ -82,15 +85,27 @@ public final class MountPoint {
 
   /** The process that has mounted the folder. It may be dead. */
   public Optional<Long> process() throws IOException {
-    return processIn(new String(Files.readAllBytes(Path.of("/proc/self/mounts")), UTF_8), folder);
+    return processIn(mounts(), folder);
+  }
+
+  /** The account that has mounted the folder. */
+  public Optional<Integer> owner() throws IOException {
+    return lineIn(mounts(), folder).map(line -> line.group(3)).map(Integer::parseUnsignedInt);
+  }
+
+  private static String mounts() throws IOException {
+    return new String(Files.readAllBytes(Path.of("/proc/self/mounts")), UTF_8);
   }
 
   static Optional<Long> processIn(String mounts, Path folder) {
+    return lineIn(mounts, folder).map(line -> Long.valueOf(line.group(1)));
+  }
+
+  private static Optional<Matcher> lineIn(String mounts, Path folder) {
     return mounts
         .lines()
         .map(LINE::matcher)
         .filter(line -> line.matches() && unescape(line.group(2)).equals(folder.toString()))
-        .map(line -> Long.valueOf(line.group(1)))
         .reduce((below, above) -> above);
   }
 
@@ -148,7 +163,7 @@ public final class MountPoint {
    * Has all changes written, unmounts, and waits for the end of the mount's process. False if that
    * was dead already.
    */
-  public boolean unmount(Duration limit, Check afterSync) throws IOException {
+  public boolean unmount(Duration limit, Losses losses) throws IOException {
     long process =
         process().orElseThrow(() -> new IOException(folder + " is not a mount of Frangipani"));
     if (isDead()) {
@@ -156,22 +171,34 @@ public final class MountPoint {
       return false;
     }
     try (ExitReport report = ExitReport.of(process)) {
-      syncAndUnmount(process, limit, afterSync);
+      syncAndUnmount(process, limit, losses);
       report.await(limit);
     }
     return true;
   }
 
-  private void syncAndUnmount(long process, Duration limit, Check afterSync) throws IOException {
+  private void syncAndUnmount(long process, Duration limit, Losses losses) throws IOException {
     try {
-      run(limit, "sync");
-      afterSync.run();
+      sync(limit, losses);
+      losses.requireTold();
       run(limit, HELPER, "-u");
     } catch (IOException e) {
       throw new IOException(
           "%s stays mounted: %s; `kill %s` ends the mount anyway"
               .formatted(folder, e.getMessage(), process),
           e);
+    }
+  }
+
+  /** The first sync after a loss only reports it, which the records do better. */
+  private void sync(Duration limit, Losses losses) throws IOException {
+    try {
+      run(limit, "sync");
+    } catch (IOException e) {
+      if (losses.isEmpty()) {
+        throw e;
+      }
+      run(limit, "sync");
     }
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.frangipani.FileErrors;
 import dev.troupe.app.frangipani.MountLosses;
+import dev.troupe.app.frangipani.MountLosses.Mark;
 import dev.troupe.app.frangipani.MountProcess;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.TextTable;
@@ -116,6 +117,7 @@ final class FsMountCommands {
     @Override
     int work(MountPoint point, MountLosses losses) throws IOException, InterruptedException {
       point.prepare();
+      losses.prune();
       String earlier = show(losses.list());
       Map<String, Object> keys = workstationKeys(point);
       if (detach && !MountProcess.isDetached()) {
@@ -159,36 +161,43 @@ final class FsMountCommands {
     int work(MountPoint point, MountLosses losses) throws IOException {
       boolean written;
       try {
-        written = point.unmount(fs.limit(), losses::requireTold);
-        losses.requireTold();
+        written = point.unmount(fs.limit(), losses);
       } catch (IOException e) {
-        if (losses.list().stream().allMatch(MountLosses.Entry::isTold)) {
+        if (!hasUntold(losses)) {
           throw e;
         }
-        return tell(point, losses.list());
+        return tell(
+            losses.list(),
+            e.getCause() instanceof MountLosses.UntoldException
+                ? point.folder() + " stays mounted until you repeat this command"
+                : FileErrors.message(e));
       }
-      result.put("written", written);
-      say(
+      String outcome =
           "unmounted "
               + point.folder()
-              + (written ? "" : "; its process was dead, so its last changes may be lost")
-              + show(losses.list()));
+              + (written ? "" : "; its process was dead, so its last changes may be lost");
+      if (hasUntold(losses)) {
+        return tell(losses.list(), outcome);
+      }
+      result.put("written", written);
+      say(outcome + show(losses.list()));
+      losses.prune();
       return ExitCode.OK;
     }
 
-    private int tell(MountPoint point, List<MountLosses.Entry> entries) throws IOException {
-      String state =
-          point.process().isPresent()
-              ? "stays mounted until you repeat this command"
-              : "is unmounted, and its last changes may be lost too";
-      String text = "changes were lost; " + point.folder() + " " + state + show(entries);
+    private static boolean hasUntold(MountLosses losses) throws IOException {
+      return losses.list().stream().anyMatch(it -> it.mark() != Mark.TOLD);
+    }
+
+    private int tell(List<MountLosses.Entry> entries, String outcome) throws IOException {
+      String text = "changes were lost; " + outcome + show(entries);
       spec.commandLine().getErr().println("troupe: " + text);
       spec.commandLine().getErr().flush();
       if (fs.json) {
         result.put("written", false);
         say(text);
       }
-      MountLosses.markTold(entries);
+      MountLosses.mark(entries, Mark.TOLD);
       return ExitCode.FAILED;
     }
   }
@@ -202,6 +211,12 @@ final class FsMountCommands {
   static final class Status extends Base {
     @Override
     int work(MountPoint point, MountLosses losses) throws IOException {
+      int owner = point.owner().orElse(MountPoint.user());
+      if (owner != MountPoint.user()) {
+        throw new IOException(
+            "only the account that has mounted %s knows its losses: run this as user %s"
+                .formatted(point.folder(), Integer.toUnsignedString(owner)));
+      }
       MountPoint.State state = point.state();
       String name = state.name().toLowerCase(Locale.ROOT);
       Optional<Long> process = point.process();
@@ -213,6 +228,7 @@ final class FsMountCommands {
               + name
               + process.map(pid -> " (process " + pid + ")").orElse("")
               + show(entries));
+      MountLosses.mark(entries, Mark.SHOWN);
       return state == MountPoint.State.MOUNTED && entries.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
   }
