@@ -83,6 +83,20 @@ class StreamsAcrossGroupsTest extends StoreScene {
     assertThat(after("del @B", workers)).endsWith("-NOGROUP");
   }
 
+  @Test
+  void aWaitInVainShowsThatTheOwnerOfPendingEntriesLives() {
+    divide();
+    ask("xadd @B 1 f v");
+    ask("xreadgroup group g c streams @B >");
+    pass(5_000);
+    world.await(
+        new SimulatedHubs(world)
+            .block("n2", command("xreadgroup group g c block 100 streams @B >"), false));
+    assertThat(world.await(world.call("n1", command("xinfo consumers @B g"))))
+        .asString()
+        .containsPattern("(?s)idle..:[0-9]{1,3}\r.*inactive..:5[0-9]{3}\r");
+  }
+
   private Stream<String> after(String line, List<CompletableFuture<byte[]>> workers) {
     ask(line);
     pass(300);

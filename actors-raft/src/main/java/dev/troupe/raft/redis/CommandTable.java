@@ -258,6 +258,9 @@ final class CommandTable {
     if (op == KvOp.COLLECTION_WRITE && spec.name().equals("publish")) {
       payload = Subscriptions.withReceivers(front, payload);
     }
+    if (spec.name().equals("xreadgroup") && !connection.transaction().isOpen()) {
+      payload = KvParts.invocation(payload).orElseThrow().inParts().encode();
+    }
     if (op == KvOp.EVAL && front.isFull()) {
       KvCommand.addFlag(payload, KvCommand.STORE_FULL);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.kv.Databases;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,16 +145,20 @@ class CollectionCommandsTest {
   }
 
   @Test
-  void aBlockedReaderGetsABacklogInPartsThatFitAReply() {
+  void aConsumerGetsABacklogInPartsThatFitAReply() {
     try (Redis small = Redis.start("troupe.kv.max-reply-bytes = 2 MiB");
         RawClient worker = small.connect()) {
       worker.ask("XGROUP CREATE x g 0 MKSTREAM");
-      IntStream.rangeClosed(1, 6)
+      IntStream.rangeClosed(1, 12)
           .forEach(id -> worker.ask("XADD x " + id + " f " + "v".repeat(400_000)));
-      assertThat(worker.ask("XREADGROUP GROUP g c STREAMS x >")).startsWith("-TOOLARGE");
-      assertThat(worker.ask("XREADGROUP GROUP g c BLOCK 0 STREAMS x >").replace("v", ""))
-          .isEqualTo("[[x, [[1-0, [f, ]], [2-0, [f, ]]]]]");
-      assertThat(worker.ask("XPENDING x g")).startsWith("[:2,");
+      String read = "XREADGROUP GROUP g c ";
+      assertThat(worker.commands("MULTI", read + "STREAMS x >", "EXEC").replies(3).get(2))
+          .contains("TOOLARGE");
+      assertThat(
+              Stream.of("BLOCK 0 STREAMS x >", "STREAMS x >", "STREAMS x 0", "BLOCK 9 STREAMS x 5")
+                  .map(rest -> worker.ask(read + rest).replaceAll("-0|[^0-9]", "")))
+          .containsExactly("12345", "678910", "12345", "678910");
+      assertThat(worker.ask("XPENDING x g")).startsWith("[:10,");
     }
   }
 

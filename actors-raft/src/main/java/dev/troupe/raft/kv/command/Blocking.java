@@ -25,16 +25,12 @@ public final class Blocking {
 
   private static final long WORD_OVERHEAD = 32;
 
-  /**
-   * A reader without COUNT gets a long backlog in parts, where one reply would be refused for ever.
-   */
-  private static final long READ_BYTES = 16 << 20;
-
   private final long timeoutMillis;
   private final boolean lowEnd;
   private final List<byte[]> keys;
   private final ReadOptions read; // null unless it reads streams
   private Invocation command;
+  private boolean probed;
 
   private Blocking(Invocation command, long timeoutMillis, boolean lowEnd, ReadOptions read) {
     this.read = read;
@@ -74,11 +70,7 @@ public final class Blocking {
     if (read.blockMillis() < 0 || ofHistory) {
       return Optional.empty();
     }
-    // A reply takes up to twice the memory of its entries.
-    long share = 1 + Math.min(READ_BYTES, command.room() / 2) / keys.length;
-    return Optional.of(
-        new Blocking(
-            command.withExtra(command.revision6() ? share : 0), read.blockMillis(), true, read));
+    return Optional.of(new Blocking(command.inParts(), read.blockMillis(), true, read));
   }
 
   /** 0 is for ever. */
@@ -128,6 +120,7 @@ public final class Blocking {
               keys.get(key),
               words.get(read.groupAt()),
               words.get(read.groupAt() + 1))
+          .withExtra(probed ? 0 : 1)
           .encode();
     }
     return (consumes()
@@ -139,9 +132,11 @@ public final class Blocking {
 
   /**
    * How many waiters a key can serve, by the reply to its probe; negative if an attempt would get
-   * an error, or create its consumer. The first probe of a stream settles what {@code $} means.
+   * an error, or must make a note of its consumer. The first probe of a stream settles what {@code
+   * $} means.
    */
   public long available(int key, byte[] reply) {
+    probed = true;
     if (reply[0] == '-' || Resp.isNull(reply)) {
       return -1;
     }

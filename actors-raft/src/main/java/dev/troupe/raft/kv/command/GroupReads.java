@@ -16,6 +16,8 @@ import java.util.Map;
 
 /** The commands by which consumers take entries, and acknowledge them. */
 final class GroupReads {
+  private static final long SEEN_WITHIN_MILLIS = 1_000;
+
   private GroupReads() {}
 
   static void declare(Declarations d) {
@@ -55,7 +57,7 @@ final class GroupReads {
       }
       StreamId after = id.equals(">") ? StreamId.MAX : StreamIds.parse(id, 0);
       if (!after.equals(StreamId.MAX)) { // Redis takes the highest id for >
-        found.put(key, deliverAgain(c, draft, consumer, after, options.count()));
+        found.put(key, deliverAgain(c, draft, consumer, after, options));
       } else if (firstUnread(draft) < draft.stream.size()) {
         found.put(key, deliver(c, draft, consumer, options));
       }
@@ -90,22 +92,29 @@ final class GroupReads {
     return entries;
   }
 
-  /** An entry that the stream has lost comes without a value. */
   private static List<Element> deliverAgain(
-      Execution c, GroupDraft draft, Consumer consumer, StreamId after, long count)
+      Execution c, GroupDraft draft, Consumer consumer, StreamId after, ReadOptions options)
       throws CommandException {
     List<Element> entries = new ArrayList<>();
+    List<Pending> owned =
+        Span.first(options.count(), draft.groups().ownedBy(consumer, after.next(), StreamId.MAX));
     for (Pending old :
-        Span.first(count, draft.groups().ownedBy(consumer, after.next(), StreamId.MAX))) {
-      c.charge(Effort.LOOKUP);
-      Element entry = draft.stream.find(old.id());
-      entries.add(entry == null ? Element.item(old.id().toBytes()) : entry);
-      if (entry != null) {
+        owned.subList(0, options.fitting(c, owned.size(), i -> entry(draft, owned.get(i))))) {
+      c.charge(2, Effort.LOOKUP);
+      Element entry = entry(draft, old);
+      entries.add(entry);
+      if (entry.value() != null) {
         draft.put(
             new Pending(draft.name, old.id(), old.consumer(), c.nowMillis(), old.deliveries() + 1));
       }
     }
     return entries;
+  }
+
+  /** An entry that the stream has lost comes without a value. */
+  private static Element entry(GroupDraft draft, Pending pending) {
+    Element entry = draft.stream.find(pending.id());
+    return entry == null ? Element.item(pending.id().toBytes()) : entry;
   }
 
   private static byte[] acknowledge(Execution c) throws CommandException {
@@ -121,11 +130,18 @@ final class GroupReads {
     return Resp.integer(before - draft.save().groups().pending(draft.name).size());
   }
 
-  /** The query of a blocked consumer. The reply is null if the group does not know it. */
+  /**
+   * The query of a blocked consumer. The reply is null if it must write: because the group does not
+   * know it, or because others might take it for dead, and drop its pending entries.
+   */
   private static byte[] unread(Execution c) throws CommandException {
     GroupDraft draft = GroupDraft.at(c, 1);
-    return draft.consumer(3) == null
-        ? Resp.NULL
-        : Resp.integer(draft.stream.size() - firstUnread(draft));
+    Consumer consumer = draft.consumer(3);
+    boolean mustWrite =
+        consumer == null
+            || (c.extra() > 0
+                && c.nowMillis() - consumer.seenAt() > SEEN_WITHIN_MILLIS
+                && !draft.groups().ownedBy(consumer).isEmpty());
+    return mustWrite ? Resp.NULL : Resp.integer(draft.stream.size() - firstUnread(draft));
   }
 }

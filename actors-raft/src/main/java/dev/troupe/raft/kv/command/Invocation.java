@@ -20,7 +20,8 @@ import org.apache.pekko.annotation.InternalApi;
  * @param resp2 its client speaks RESP2, in which some replies have another shape
  * @param room the largest reply, in bytes
  * @param extra a seed; for PUBLISH the subscribers at the client's node; for BITFIELD the largest
- *     value; for a blocked read of streams the bytes to take from each
+ *     value; for a read of streams in parts the bytes to take from each; 1 for the first probe of a
+ *     consumer
  * @param revision6 see {@link KvCommand#REVISION_6}
  */
 @InternalApi
@@ -99,6 +100,13 @@ public record Invocation(
 
   public List<byte[]> keys() {
     return IntStream.of(keyPositions()).mapToObj(words::get).toList();
+  }
+
+  /**
+   * Lets a read of streams end before its reply would be refused, which it would be at each try.
+   */
+  public Invocation inParts() {
+    return revision6 ? withExtra(ReadOptions.share(this)) : this;
   }
 
   public Invocation withExtra(long other) {

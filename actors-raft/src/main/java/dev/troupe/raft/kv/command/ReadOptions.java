@@ -3,8 +3,10 @@ package dev.troupe.raft.kv.command;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Words;
 import dev.troupe.raft.kv.value.Element;
+import dev.troupe.raft.kv.value.StreamId;
 import dev.troupe.raft.kv.value.StreamValue;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The options of XREAD and XREADGROUP.
@@ -13,6 +15,11 @@ import java.util.List;
  * @param groupAt the position of the group's name, which the consumer's follows; 0 in XREAD
  */
 record ReadOptions(long count, long blockMillis, int groupAt, boolean noAck) {
+  private static final long PART_BYTES = 16 << 20;
+
+  /** In a reply, at most so much stands around a field, and twice that around an id. */
+  private static final int FRAMING = 14;
+
   static ReadOptions of(WordList c) throws CommandException {
     int streamsAt = streamsAt(c);
     long count = 0;
@@ -62,21 +69,37 @@ record ReadOptions(long count, long blockMillis, int groupAt, boolean noAck) {
     return c.is(0, "xreadgroup");
   }
 
-  /**
-   * The entries to deliver from an index on. A positive {@link Invocation#extra} bounds their
-   * bytes, apart from the first one's.
-   */
+  /** The bytes that each stream may add to a reply that comes in parts. */
+  static long share(Invocation command) {
+    List<byte[]> keys = command.keys();
+    long heads = keys.stream().mapToLong(key -> 3L * FRAMING + key.length).sum();
+    return Math.max(1, (Math.min(PART_BYTES, command.room()) - heads) / Math.max(1, keys.size()));
+  }
+
+  /** The entries to deliver from an index on. */
   List<Element> entries(Execution c, StreamValue stream, int from) {
     List<Element> all = new Span(from, stream.size()).part(0, count, false).in(stream, false);
-    // Each pending entry repeats these.
-    int names = groupAt == 0 ? 0 : c.length(groupAt) + c.length(groupAt + 1);
+    return all.subList(0, fitting(c, all.size(), all::get));
+  }
+
+  /** How many of some entries fit the share in {@link Invocation#extra}, if any; at least one. */
+  int fitting(Execution c, int entries, IntFunction<Element> entry) {
+    // Each pending entry repeats the names, so long ones must make a part shorter.
+    int names = groupAt == 0 ? 0 : (c.length(groupAt) + c.length(groupAt + 1)) / Long.BYTES;
     long bytes = 0;
-    for (int i = 0; c.extra() > 0 && i < all.size(); i++) {
-      bytes += names + all.get(i).bytes();
+    for (int i = 0; c.extra() > 0 && i < entries; i++) {
+      bytes += names + replyBytes(entry.apply(i));
       if (i > 0 && bytes > c.extra()) {
-        return all.subList(0, i);
+        return i;
       }
     }
-    return all;
+    return entries;
+  }
+
+  private static long replyBytes(Element entry) {
+    List<byte[]> fields = entry.value() == null ? List.of() : StreamValue.fields(entry);
+    return 2L * FRAMING
+        + StreamId.of(entry.name()).toString().length()
+        + fields.stream().mapToLong(field -> FRAMING + field.length).sum();
   }
 }
