@@ -23,6 +23,9 @@ final class WriteStream {
   /** How often a pause is doubled while the leader is busy each time. */
   private static final int MOST_DOUBLINGS = 3;
 
+  /** While a long entry runs, all that is in flight enters the log again at each retry. */
+  private static final int PARTS_IN_FLIGHT_BYTES = 2 << 20;
+
   private final ClientSetup setup;
   private final RaftSettings.Client settings;
   private final long incarnation;
@@ -102,6 +105,10 @@ final class WriteStream {
   }
 
   private boolean hasRoom() {
+    Pending next = window.get(nextToSend);
+    if (next != null && next.isPart() && inflightBytes >= PARTS_IN_FLIGHT_BYTES) {
+      return false;
+    }
     return inflight < settings.maxInflight() && inflightBytes < settings.maxInflightBytes();
   }
 

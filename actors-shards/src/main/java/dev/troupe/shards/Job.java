@@ -60,6 +60,11 @@ final class Job {
   /** It shares nothing with other jobs. */
   boolean alone;
 
+  /**
+   * A refusal has ended its transaction before its turn, so it keeps its place among newer jobs.
+   */
+  boolean passedOver;
+
   boolean scriptsSought;
 
   /** A group may be executing it. */

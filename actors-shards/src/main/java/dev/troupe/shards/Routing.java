@@ -2,6 +2,7 @@ package dev.troupe.shards;
 
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.Refusals;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.shards.ShardMessage.Aborted;
 import dev.troupe.shards.ShardMessage.Done;
@@ -163,10 +164,15 @@ final class Routing {
       batch.forEach(job -> onAnswer(job, answer));
       return;
     }
+    List<Operation.Result> results = executed.results();
+    boolean refused =
+        !results.isEmpty() && Refusals.isRefusal(results.get(results.size() - 1).reply());
     int from = 0;
     for (Job job : batch) {
-      int to = Math.min(from + job.operations.size(), executed.results().size());
-      onAnswer(job, new Executed(executed.results().subList(from, to), Map.of()));
+      int to = Math.min(from + job.operations.size(), results.size());
+      job.passedOver = refused && from == to;
+      onAnswer(
+          job, job.passedOver ? new Done() : new Executed(results.subList(from, to), Map.of()));
       from = to;
     }
   }

@@ -41,7 +41,11 @@ final class TransactionQueue {
   }
 
   void add(Job job) {
-    waiting.add(job);
+    int place = waiting.size();
+    while (job.passedOver && place > 0 && waiting.get(place - 1).deadline() - job.deadline() >= 0) {
+      place--;
+    }
+    waiting.add(place, job);
     changed = true;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.ReplyWalk;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -96,5 +97,22 @@ class LargeTransactionsTest extends StoreScene {
                 .equals(List.of("x".repeat(1_000_000), ":1")))
         .isTrue();
     assertThat(ask("incr " + A)).isEqualTo(":2");
+  }
+
+  @Test
+  void clientsThatRepeatARefusedTransactionStarveNobody() {
+    byte[] refused =
+        Said.multi(Said.command("lpop " + A), Said.command("setrange " + LAST + " 1048576 x"));
+    List<CompletableFuture<byte[]>> repeaters =
+        new ArrayList<>(Stream.generate(() -> world.call("n1", refused)).limit(3).toList());
+    for (int i = 0; i < 5; i++) {
+      var good = exec(Stream.of("rpush " + A + " a", "rpush " + B + " b"));
+      for (int others = 0; others < 8 && !good.isDone(); others++) {
+        world.await(
+            CompletableFuture.anyOf(good, repeaters.get(0), repeaters.get(1), repeaters.get(2)));
+        repeaters.replaceAll(one -> one.isDone() ? world.call("n1", refused) : one);
+      }
+      assertThat(good).isCompleted();
+    }
   }
 }

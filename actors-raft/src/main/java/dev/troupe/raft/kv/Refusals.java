@@ -23,6 +23,7 @@ public final class Refusals {
           "the script's commands are over",
           "a script may (add|publish) at most",
           "Script exceeded the limit of",
+          "\\S+ Cannot serialise, excessive nesting \\(201\\)",
           "Error compiling script .*too many (local )?variables or (upvalues|values)");
 
   private static final Pattern MISSING =

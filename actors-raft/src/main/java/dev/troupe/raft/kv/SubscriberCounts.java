@@ -73,7 +73,9 @@ public final class SubscriberCounts {
   }
 
   public static boolean isReport(byte[] command) {
-    return command.length > 0 && KvCommand.op(command) == KvOp.SUBSCRIBERS;
+    return command.length > 0
+        && KvCommand.op(command) == KvOp.SUBSCRIBERS
+        && new KvReader().read(command);
   }
 
   byte[] apply(KvReader report, long time) {

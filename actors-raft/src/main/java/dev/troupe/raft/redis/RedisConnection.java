@@ -111,7 +111,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
 
   /** Adds a reply in the place of the command that is being executed. */
   void reply(byte[] answer) {
-    byte[] resp3 = noted(answer);
+    byte[] resp3 = transaction.wasSpoiledBefore() ? Refusals.coded(answer) : noted(answer);
     if (client.wantsReply()) {
       pipeline.add(client.isResp2() ? Resp2.of(resp3) : resp3);
     }

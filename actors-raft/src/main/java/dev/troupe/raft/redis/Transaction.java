@@ -33,6 +33,7 @@ final class Transaction {
   private int watchesAnswered;
   private boolean open;
   private boolean spoiled;
+  private boolean spoiledAgain;
   private boolean changes;
   private boolean mayGrow;
   private boolean bulky;
@@ -60,8 +61,14 @@ final class Transaction {
     open = true;
   }
 
+  /** True from its second refused command on: it counts as one refusal. */
+  boolean wasSpoiledBefore() {
+    return spoiledAgain;
+  }
+
   /** It will not be executed: a command was refused. */
   void spoil() {
+    spoiledAgain = spoiled;
     if (open && !spoiled) {
       spoiled = true;
       forgetCommands();
@@ -252,6 +259,7 @@ final class Transaction {
   void clear() {
     open = false;
     spoiled = false;
+    spoiledAgain = false;
     scripts.endTransaction();
     forgetCommands();
     unwatch();

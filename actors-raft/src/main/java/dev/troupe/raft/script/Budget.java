@@ -119,6 +119,10 @@ public final class Budget {
     else if (compiled.size() > MOST_COMPILED) compiled.clear();
   }
 
+  boolean isOfRevision6() {
+    return collects;
+  }
+
   boolean wantsCollection() {
     return bytes > collectAt;
   }

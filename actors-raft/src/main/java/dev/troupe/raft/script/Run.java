@@ -15,6 +15,8 @@ final class Run {
   /** LuaJ's exceptions record the stack, and may unwind a deep parser. */
   static final int STEPS_PER_SYNTAX_ERROR = 50_000;
 
+  private static final int JSON_DEPTH_OF_REDIS = 1000;
+
   private static final Logger LOG = LoggerFactory.getLogger(Run.class);
 
   final Budget budget;
@@ -35,6 +37,8 @@ final class Run {
   Run(Budget budget, long seed, ScriptEngine.Commands commands) {
     this.budget = budget;
     operators = new Operators(this);
+    // Deep JSON then meets the limit of nesting, which no script can take for a syntax error.
+    if (budget.isOfRevision6()) json.decodeDepth.value = JSON_DEPTH_OF_REDIS;
     redis = new RedisLibrary(commands);
     random = new Random(MathLibrary.scramble(seed));
   }

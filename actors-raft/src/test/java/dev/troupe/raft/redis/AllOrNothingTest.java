@@ -83,6 +83,8 @@ class AllOrNothingTest {
           TOOLARGE    | local s = string.rep('x', 1e6) for i = 1, 40 do redis.call('publish', 'c', s) end
           TOOLARGE    | while true do redis.pcall('restore', 'k', 0, 'x') end
           TOOLARGE    | local t, s = {}, ('x'):rep(1e6) for i = 1, 101 do t[i] = s end return t
+          TOOLARGE    | pcall(cjson.decode, ('['):rep(300) .. (']'):rep(300))
+          TOOLARGE    | local t = {} for i = 1, 300 do t = {t} end cjson.encode(t)
           UNSUPPORTED | redis.pcall('sort', 'list')
           UNSUPPORTED | redis.call('hexpire', 'h', 1)
           UNSUPPORTED | redis.call('info')
@@ -140,7 +142,8 @@ class AllOrNothingTest {
   void aFullStoreRefusesTheWholeTransactionOfScripts() {
     fill();
     redis.group.usage.limitGrowth(() -> Optional.of("the disk is full"));
-    assertThat(exec("DEL kept", "EVAL redis.call('set','a',1) 0")).startsWith("-EXECABORT ");
+    assertThat(exec("DEL kept", "EVAL redis.call('set','a',1) 0", "EVAL return 0"))
+        .startsWith("-EXECABORT ");
     assertUnchangedAndCounted();
   }
 
