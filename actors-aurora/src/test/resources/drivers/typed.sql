@@ -4,13 +4,16 @@
 SET TIME ZONE 'UTC'
 SET client_min_messages = warning
 DROP VIEW IF EXISTS bills
-DROP TABLE IF EXISTS bill
+DROP TABLE IF EXISTS bill, past
 CREATE TABLE bill (id INTEGER PRIMARY KEY, n INTEGER, r DOUBLE PRECISION, price NUMERIC(12,2), rate NUMERIC, due DATE, paid DATE, opens TIME, made TIMESTAMP, sent TIMESTAMPTZ, seen TIMESTAMPTZ)
+-- Subqueries read this copy, because in SQLite they may see their own statement's writes.
+CREATE TABLE past (id INTEGER PRIMARY KEY, n INTEGER, r DOUBLE PRECISION, price NUMERIC(12,2), rate NUMERIC, due DATE, paid DATE, opens TIME(0), made TIMESTAMP(1), sent TIMESTAMPTZ, seen TIMESTAMPTZ)
 CREATE INDEX bill_due ON bill (due)
 CREATE INDEX bill_sent ON bill (sent)
-CREATE VIEW bills AS SELECT id, n, r, price * n AS price, rate + 0.1 AS rate, coalesce(paid, due) AS due, paid, opens, made, seen AS sent, sent AS seen FROM bill
+CREATE VIEW bills AS SELECT id, n, r, price * n AS price, rate + 0.1 AS rate, coalesce(paid, due) AS due, paid, opens, made, seen AS sent, sent AS seen FROM past
 INSERT INTO bill VALUES (1, <row>), (2, <row>), (3, <row>), (4, <row>), (5, <row>)
 INSERT INTO bill (id) VALUES (6)
+INSERT INTO past SELECT * FROM bill
 == row
 <whole>, 2.5, <decimal>, <decimal>, '<day>', '<local>', '<clock>', '<local>', '<zoned>', '<zoned>'
 == types
@@ -66,7 +69,7 @@ sent | seen | '<zoned>'::timestamptz | {INSTANT <day>T<seconds>Z}::timestamptz
 <numeric-leaf> | <choice> | <choice> | (<numeric> <sign> <numeric>) | (<numeric> <sign> <numeric-value>) | (<numeric-value> <sign> <numeric>)
 (<numeric> / <divisor>) | (<numeric-value> / <numeric-leaf>) | (<numeric> % <divisor>) | mod(<numeric>, <divisor>)
 (<numeric> <sign> <numeric-leaf> / n <sign> <decimal>) | (- <numeric>) | <rounding>(<numeric>) | round(<numeric>, <places>)
-CAST(<numeric> AS NUMERIC(30,1)) | CAST(r * 0.1 AS DECIMAL) | (SELECT <total>(<numeric> + price) FROM bill)
+CAST(<numeric> AS NUMERIC(30,1)) | CAST(r * 0.1 AS DECIMAL) | (SELECT <total>(<numeric> + price) FROM past)
 == divisor
 <numeric-leaf> | <numeric-value> | nullif(<numeric>, 0)
 == sign
@@ -87,7 +90,7 @@ sum | avg
 <timestamptz-leaf> | <timestamptz-leaf> | <choice> | <choice> | coalesce(<timestamp>, <timestamptz>)
 == choice
 coalesce(<@>, <other>) | coalesce(<other>, <@>) | nullif(<@>, <other>) | CASE WHEN id > 2 THEN <@> ELSE <other> END
-CASE WHEN <condition> THEN <@> END | (SELECT <extreme>(<@-column>) FROM bill) | (SELECT <@> FROM bills b WHERE b.id = 2)
+CASE WHEN <condition> THEN <@> END | (SELECT <extreme>(<@-column>) FROM past) | (SELECT <@> FROM bills b WHERE b.id = 2)
 == other
 <@> | <@-value>
 == extreme
@@ -99,14 +102,14 @@ min | max
 == condition
 <@> <order> <other> | <other> <order> <@> | <@-column> <order> <@-value> | <moment> <order> <moment>
 <@> BETWEEN <other> AND <other> | <@> NOT BETWEEN <other> AND <other> | <@> IN (<@>, <other>) | <@> NOT IN (<other>)
-<@> IN (SELECT <@> FROM bill WHERE id < 4) | (<@>, id) > (<other>, 3) | CASE <@> WHEN <other> THEN true ELSE false END
+<@> IN (SELECT <@> FROM past WHERE id < 4) | (<@>, id) > (<other>, 3) | CASE <@> WHEN <other> THEN true ELSE false END
 NOT (<@> <order> <other> OR <@> IS NULL) | <special>
 == special
 made <order> {LOCAL <day>T<seconds>} | <moment> <order> CURRENT_DATE | <moment> < CURRENT_TIMESTAMP | <numeric-leaf> <order> r | <unproven> IS NOT NULL
 == unproven
 (<date> + <whole>) | (<date> - {INTEGER <whole>}::int) | (n + <date>) | (<date> - <date>) | (<moment> - <moment>) | (<date> + <time>)
 (<time> - <time>) | (<timestamp> + '1 day') | (<moment> * 2) | (- <moment>) | abs(<moment>) | CAST(<moment> AS INTEGER) | (CURRENT_DATE - 7)
-sqrt(<numeric>) | power(<numeric>, 2) | (<numeric> & 1) | (<time> < <date>) | CAST(<timestamp> AS DATE) | (SELECT sum(due) FROM bill)
+sqrt(<numeric>) | power(<numeric>, 2) | (<numeric> & 1) | (<time> < <date>) | CAST(<timestamp> AS DATE) | (SELECT sum(due) FROM past)
 == converted
 CAST(<numeric> AS BIGINT) | '#' || <numeric> | '#' || <moment> | concat('#', <date>, price) | '#' || CAST(price * n AS TEXT)
 '#' || CAST(<date> AS TEXT) | <numeric-leaf> / r | CAST(<numeric-leaf> AS DOUBLE PRECISION) / n | radians(<numeric-leaf>) | due > 2024
@@ -117,7 +120,7 @@ NULLS FIRST | DESC NULLS LAST | ASC NULLS LAST
 == rows
 SELECT id, n, price, rate, '#' || due, '#' || paid, opens, made, sent, seen FROM bill ORDER BY id
 == stored
-<@-column> = <other> | <@-column> = <other> | due = <moment> | sent = <moment> | n = price / <divisor> | due = <unproven>
+<@-column> = <other> | <@-column> = <other> | due = <moment> | sent = <moment> | made = <moment> | n = price / <divisor> | due = <unproven>
 == statement
 SELECT <@> FROM <table> ORDER BY id
 SELECT <converted> FROM <table> ORDER BY id

@@ -29,6 +29,11 @@ public final class TokenEditor {
   private final int[] ends;
   private Map<Integer, Integer> partners;
 
+  /** A parser asks for one token many times in a row. */
+  private int lastAsked = -1;
+
+  private String lastKeyword = "";
+
   /** Splits the statement. */
   public TokenEditor(String sql) {
     this.sql = sql;
@@ -129,7 +134,11 @@ public final class TokenEditor {
 
   /** The token in upper case. */
   public String keyword(int at) {
-    return text(at).toUpperCase(Locale.ROOT);
+    if (at != lastAsked) {
+      lastAsked = at;
+      lastKeyword = text(at).toUpperCase(Locale.ROOT);
+    }
+    return lastKeyword;
   }
 
   /** The number of a parameter such as $1 or ?1, and 0 for any other token. */

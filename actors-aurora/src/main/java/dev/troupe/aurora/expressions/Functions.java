@@ -1,14 +1,10 @@
 package dev.troupe.aurora.expressions;
 
 import dev.troupe.aurora.SqlException;
-import dev.troupe.aurora.types.TimeCollation;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The SQL functions that rewritten statements call. Each fails with a {@link SqlException}. */
@@ -66,16 +62,6 @@ public final class Functions {
       return null;
     }
     return switch (operation) {
-      case "DATE",
-          "TIME",
-          "UTC",
-          "EARLIEST",
-          "LATEST",
-          "EARLIEST_CLOCK",
-          "LATEST_CLOCK",
-          "DAYS_BEFORE",
-          "DAYS_AFTER" ->
-          one instanceof String text ? time(operation, text) : one;
       case "STORED_NUMBER" -> {
         if (one instanceof String) {
           throw TypedSql.refusal(
@@ -84,7 +70,7 @@ public final class Functions {
         }
         yield one;
       }
-      case "NUMBER" -> number(decimal(one));
+      case "NUMBER" -> result(decimal(one));
       case "NEAREST" -> nearest(decimal(one));
       case "DIGITS" -> one instanceof Double ? one.toString() : one;
       case "READ" -> parse(one).map(Functions::nearest).orElse(one);
@@ -96,6 +82,20 @@ public final class Functions {
                       it.setScale(Math.max(places(decimal(other)), it.stripTrailingZeros().scale()))
                           .toPlainString())
               .orElse(one);
+      case "DATE",
+          "TIME",
+          "UTC",
+          "WITH_UTC",
+          "SECONDS",
+          "EARLIEST",
+          "LATEST",
+          "EARLIEST_CLOCK",
+          "LATEST_CLOCK",
+          "DAYS_BEFORE",
+          "DAYS_AFTER" ->
+          one instanceof String text
+              ? TimeTexts.apply(operation, text, places(decimal(other)))
+              : one;
       default -> calculate(operation, decimal(one), decimal(other)).toString();
     };
   }
@@ -159,6 +159,11 @@ public final class Functions {
     return number(fitted);
   }
 
+  /** A result becomes a double, unless that would cost it its cents. */
+  private static Object result(BigDecimal exact) {
+    return exact.precision() - exact.scale() > 12 ? number(exact) : nearest(exact);
+  }
+
   private static Object number(BigDecimal exact) {
     Object number = nearest(exact);
     if (decimal(number).compareTo(exact) != 0) {
@@ -220,39 +225,6 @@ public final class Functions {
     } catch (NumberFormatException noNumber) {
       return Optional.empty();
     }
-  }
-
-  /** A text that is no time stays as it is. */
-  private static String time(String operation, String text) {
-    Matcher form = TimeCollation.FORM.matcher(text);
-    boolean both = form.matches() && form.group("date") != null && form.group("time") != null;
-    String minute = text.substring(0, Math.min(text.length(), "00:00".length()));
-    return switch (operation) {
-      case "DATE" -> both ? form.group("date") : text;
-      case "TIME" -> both ? form.group("time") : text;
-      case "EARLIEST_CLOCK" -> minute;
-      case "LATEST_CLOCK" -> minute + "~";
-      case "EARLIEST" ->
-          TimeCollation.inUtc(text)
-              .map(it -> it.minusHours(15).toString().replace('T', ' '))
-              .orElse(text);
-      case "LATEST" ->
-          TimeCollation.inUtc(text)
-              .map(it -> it.getYear() < 9999 ? it.plusHours(15).toString() : "~")
-              .orElse(text);
-      case "DAYS_BEFORE" -> day(text).map(it -> it.minusDays(2).toString()).orElse(null);
-      case "DAYS_AFTER" ->
-          day(text)
-              .filter(it -> it.getYear() < 9999)
-              .map(it -> it.plusDays(3).toString())
-              .orElse(null);
-      default ->
-          TimeCollation.inUtc(text).map(DateTimeFormatter.ISO_LOCAL_DATE_TIME::format).orElse(text);
-    };
-  }
-
-  private static Optional<LocalDate> day(String text) {
-    return TimeCollation.inUtc(text).map(valid -> LocalDate.parse(text.substring(0, 10)));
   }
 
   private static SqlException failure(String message) {

@@ -13,7 +13,10 @@ enum Kind {
   FRACTION,
   OTHER,
   TEXT,
-  /** A column of CREATE TABLE AS, whose original may have been a date or a numeric. */
+  /**
+   * A column of CREATE TABLE AS, whose original may have been a date or a numeric, or an INTERVAL.
+   * Only its numbers can be calculated with.
+   */
   COPIED,
   NUMERIC,
   REAL,

@@ -119,7 +119,7 @@ final class Operations {
           case TIME ->
               "time(x, '+1 hours') for another time, unixepoch(x) - unixepoch(y) for the seconds between, or strftime('%H:%M', x) for a text";
           case TIMESTAMP, TIMESTAMPTZ ->
-              "datetime(x, '+7 days') for another time, unixepoch(x, 'auto') for its seconds, date(x) or time(x) for a part, or strftime('%F %T', x) for a text";
+              "datetime(x, '+7 days', 'subsec') for another time in UTC, unixepoch(x, 'auto') for its seconds, date(x) or time(x) for a part, or strftime('%F %T', x) for a text";
           default ->
               "CAST(x AS REAL) to calculate in floating point, or printf('%.2f', x) for a text";
         });
@@ -219,8 +219,9 @@ final class Operations {
       numbers.compare(all);
     }
     times.sort(all.get(0).as(type).withCollation(TimeRules.named(all)), false);
-    boolean keepsType = name.equals("NULLIF") && all.get(0).kind().isTemporal();
-    return whole.as(keepsType ? all.get(0).type() : type);
+    boolean keepsType =
+        name.equals("NULLIF") && all.get(0).kind().isTemporal() && all.get(0).kind() != type.kind();
+    return whole.as(keepsType ? Type.of(all.get(0).kind()) : type);
   }
 
   Term cast(Term value, String declaration, Term whole) {
@@ -259,6 +260,7 @@ final class Operations {
   void store(Term value, Type column) {
     if (value.kind().isTemporal() || column.kind().isTemporal()) {
       times.store(value, column.kind());
+      times.round(value, column);
     } else if (value.kind() != Kind.NULL) {
       numbers.store(value, column);
     }

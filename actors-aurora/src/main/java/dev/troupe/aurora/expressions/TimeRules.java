@@ -124,8 +124,9 @@ final class TimeRules {
     return Kind.widest(all);
   }
 
+  /** Whether it is no more than a parameter, or a literal with a zone. */
   private boolean isSingle(Term it) {
-    return it.first() < 0 || in.text(it).matches("[( ]*(\\?\\d+|'[^']*')[) ]*");
+    return it.first() < 0 || in.text(it).matches("[( ]*(\\?\\d+|'[^']{10,}[-+Z][\\d:]*')[) ]*");
   }
 
   /** A text that is declared so stays one. */
@@ -241,6 +242,7 @@ final class TimeRules {
     if (it.kind() != Kind.UNKNOWN) {
       return;
     }
+    requireIso(it);
     int parameter = in.tokens.parameter(it.first());
     boolean day = kind == Kind.DATE;
     if (parameter > 0 && isDayByParameter.computeIfAbsent(parameter, key -> day) != day) {
@@ -252,12 +254,18 @@ final class TimeRules {
     }
   }
 
+  private void requireIso(Term it) {
+    if (it.kind() == Kind.UNKNOWN && it.first() >= 0 && in.text(it).matches("'[^']*'")) {
+      TimeTexts.requireIso(TokenEditor.unquoted(in.text(it)));
+    }
+  }
+
   private void convert(Term it, Kind kind) {
     String text = in.text(it);
     if (text.matches("'[^']*'")) {
       in.replace(it, "'" + Functions.apply(kind.name(), TokenEditor.unquoted(text), 0L) + "'");
     } else if (!in.inSchema) {
-      in.replace(it, Functions.call(kind.name(), text, 0));
+      in.replace(it, Functions.call(kind.name(), text, it.kind() == Kind.UNKNOWN ? 1 : 0));
     } else {
       throw TypedSql.refusal("in the schema, a text as a " + kind, "date(x) or time(x)");
     }
@@ -278,7 +286,15 @@ final class TimeRules {
     }
   }
 
+  /** Rounds the seconds for a column such as TIMESTAMP(0). SQLite's own clock has whole ones. */
+  void round(Term value, Type column) {
+    if (column.kind().isTemporal() && column.scale() >= 0 && !in.inSchema) {
+      in.replace(value, Functions.call("SECONDS", in.text(value), column.scale()));
+    }
+  }
+
   void store(Term value, Kind column) {
+    requireIso(value);
     Kind kind = value.kind();
     boolean isPart = column == Kind.DATE || column == Kind.TIME;
     if (kind == column || kind == Kind.NULL) {
@@ -301,6 +317,12 @@ final class TimeRules {
               : Functions.call(column.name(), Functions.call("UTC", text, 0), 0));
     } else if (isPart) {
       convert(value, column);
+    } else if (column == Kind.TIMESTAMP
+        && kind == Kind.TIMESTAMPTZ
+        && !in.inSchema
+        && !in.declarations.hasOwnZone()
+        && !in.text(value).matches("(?is)['?].*|CURRENT_TIMESTAMP")) {
+      in.replace(value, Functions.call("WITH_UTC", in.text(value), 0));
     }
   }
 }

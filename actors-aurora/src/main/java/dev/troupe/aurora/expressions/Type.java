@@ -50,12 +50,16 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
     }
     SqlType type = SqlType.declared(declaration);
     return switch (type) {
-      case INTEGER, REAL, TEXT, DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> of(Kind.valueOf(type.name()));
+      case INTEGER, REAL, TEXT, DATE -> of(Kind.valueOf(type.name()));
+      case TIME, TIMESTAMP, TIMESTAMPTZ -> {
+        String digits = declaration.replaceAll("\\D", "");
+        yield of(Kind.valueOf(type.name()), digits.length() == 1 ? Integer.parseInt(digits) : OPEN);
+      }
       default ->
           of(
               declaration.matches("(?is)TIME(TZ)?\\b.*")
                   ? Kind.TIME
-                  : declaration.equals("NUM") ? Kind.COPIED : Kind.OTHER);
+                  : declaration.matches("(?is)NUM|INTERVAL.*") ? Kind.COPIED : Kind.OTHER);
     };
   }
 

@@ -122,7 +122,9 @@ final class Casts {
     } else if (tokens.keyword(at).equals("NULL")) {
       return typed(token, type);
     } else if (token.startsWith("'") && !tokens.keyword(at - 1).matches("[EX]")) {
-      return typed(literal(value(tokens.unquoted(at), type)), type);
+      String text = tokens.unquoted(at);
+      boolean keepsDigits = type == SqlType.NUMBER && text.matches("-?\\d+\\.\\d+");
+      return typed(keepsDigits ? text : literal(value(text, type)), type);
     } else if (token.matches("[0-9]+") && !tokens.text(at - 1).equals(".")) {
       return typed(literal(value(token, type)), type);
     }

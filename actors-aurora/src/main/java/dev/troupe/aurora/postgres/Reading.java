@@ -189,7 +189,9 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
 
   private Optional<Argument> typed(String text) {
     SqlType type = place.type();
-    if (type.isNumber() || (type.isTemporal() && NUMBER.matcher(text).matches())) {
+    if (type == SqlType.DATE && text.length() == "20240301".length() && isDigits(text)) {
+      return Optional.empty();
+    } else if (type.isNumber() || (type.isTemporal() && NUMBER.matcher(text).matches())) {
       return number(text, type); // SQLite also keeps times as numbers.
     } else if (isTime()) {
       // A date function has inputs of its own, such as 'now'.
@@ -309,7 +311,10 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
         || (form.group("time") == null && !midnight)) {
       return Argument.ofForms(forms);
     }
-    if (type == SqlType.DATE && oid != Parameters.TIMESTAMP && oid != Parameters.TIMESTAMPTZ) {
+    if (type == SqlType.DATE
+        && !place.has(Trait.KEEPS_HOUR)
+        && oid != Parameters.TIMESTAMP
+        && oid != Parameters.TIMESTAMPTZ) {
       forms.add(0, form.group("date")); // Most languages have a day only as a time of that day.
       return Argument.ofForms(forms);
     }

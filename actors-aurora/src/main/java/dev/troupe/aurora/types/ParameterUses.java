@@ -262,6 +262,12 @@ final class ParameterUses {
     }
     Role first = roles.keySet().iterator().next();
     SqlType type = agreed(roles.get(first));
+    Set<SqlType> days = Set.of(SqlType.DATE);
+    if (type == SqlType.DATE
+        && (roles.containsKey(Role.UNTYPED)
+            || !roles.getOrDefault(Role.ALTERNATIVE, days).equals(days))) {
+      traits(parameter).add(Trait.KEEPS_HOUR);
+    }
     boolean storedAsItIs =
         roles.containsKey(Role.UNTYPED) && traits(parameter).contains(Trait.STORED);
     if (first == Role.OPERAND && type == SqlType.TEXT && storedAsItIs) {

@@ -87,6 +87,7 @@ class TypedExpressionsTest extends OnePort {
       textBlock =
           """
           SELECT '5'::numeric / n FROM bill                            | [2.5, 2.5]
+          SELECT price * 0.3333333333333333 > 0.04 FROM bill           | [0, 1]
           SELECT sum(price) = 0.3, avg(price) FROM bill                | [1, 0.15]
           UPDATE bill SET price = price * 26.75 RETURNING price        | [2.68, 5.35]
           SELECT id FROM bill ORDER BY at DESC LIMIT 1                 | [2]
@@ -107,6 +108,35 @@ class TypedExpressionsTest extends OnePort {
     assertThat(run("SELECT id FROM bill WHERE due = '2024-04-01'")).containsExactly(1L);
     inPlainSqlite("UPDATE bill SET due = '" + noon + "' WHERE id = 2");
     assertThat(run("SELECT id FROM bill WHERE due = ?", noon)).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void aTimeIsRoundedAndMovedForItsColumn() throws SQLException {
+    run("CREATE TABLE other (at TIMESTAMP(0), opens TIME(1))");
+    assertThat(
+            run(
+                "INSERT INTO other VALUES (?, ?) RETURNING *",
+                "2024-02-29T23:59:59.6Z",
+                "10:00:00.25"))
+        .containsExactly("2024-03-01T00:00:00Z", "10:00:00.3");
+    assertThat(run("INSERT INTO other (at) SELECT at FROM bill RETURNING date(at)"))
+        .containsExactly("2024-03-01", "2024-03-01");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"20240301", "2024-3-1", "today", "March 1, 2024"})
+  void aCalculatedDateMeetsNoOtherSpelling(String day) {
+    assertThatThrownBy(() -> run("DELETE FROM bill WHERE '2024-04-01'::date < ?", day))
+        .hasMessageContaining("CAST it");
+    assertState("0A000", () -> run("DELETE FROM bill WHERE '2024-04-01'::date < '" + day + "'"));
+  }
+
+  @Test
+  void aValueTakesTheTypeOfItsNearestNeighbour() throws SQLException {
+    assertThat(run("SELECT id FROM bill WHERE due < coalesce(?, at)", "2024-03-01T12:00:00Z"))
+        .containsExactly(1L);
+    assertThat(run("SELECT id FROM bill WHERE nullif(due, date('now')) = '2024-03-01T09:00'"))
+        .containsExactly(1L);
   }
 
   @Test
