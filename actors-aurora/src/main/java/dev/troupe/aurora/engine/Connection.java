@@ -212,22 +212,27 @@ final class Connection {
   List<SqlResult> run(Query query) {
     ownColumns = List.of();
     if (!Declarations.precede(query.sql())) {
-      return runAll(query);
+      return runAll("", query);
     }
     TypedSql.Checked checked = signatures().checked(query.sql());
     ownColumns = checked.columns();
-    return runAll(new Query(checked.sql(), query.names(), query.arguments(), query.changesRows()));
+    return runAll(
+        checked.before(),
+        new Query(checked.sql(), query.names(), query.arguments(), query.changesRows()));
   }
 
-  private List<SqlResult> runAll(Query query) {
+  private List<SqlResult> runAll(String before, Query query) {
     resultBytes = 0;
-    boolean several = writable && query.arguments().size() > 1;
+    boolean several = writable && (query.arguments().size() > 1 || !before.isEmpty());
     if (!several) {
       return runEach(query);
     }
     boolean outermost = !inTransaction();
     command("SAVEPOINT troupe_many");
     try {
+      if (!before.isEmpty()) {
+        runEach(Query.of(before));
+      }
       List<SqlResult> results = runEach(query);
       command("RELEASE troupe_many");
       return results;

@@ -286,6 +286,9 @@ final class ExpressionReader {
     } else if (prefersResults && !name.isEmpty()) {
       key = key.as(Scope.find(results, name).orElse(key.type()));
     }
+    if (!prefersResults) {
+      operations.group(key);
+    }
     operations.times.sort(key, number == 0);
     in.take("ASC", "DESC");
     in.at += in.is("NULLS") ? 2 : 0;

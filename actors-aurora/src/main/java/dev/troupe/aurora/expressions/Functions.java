@@ -84,6 +84,7 @@ public final class Functions {
               .orElse(one);
       case "DATE",
           "TIME",
+          "TIMESTAMP",
           "UTC",
           "WITH_UTC",
           "SECONDS",

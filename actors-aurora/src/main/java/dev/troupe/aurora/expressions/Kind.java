@@ -14,8 +14,8 @@ enum Kind {
   OTHER,
   TEXT,
   /**
-   * A column of CREATE TABLE AS, whose original may have been a date or a numeric, or an INTERVAL.
-   * Only its numbers can be calculated with.
+   * A column of SQLite's own CREATE TABLE AS, whose original may have been a date or a numeric, or
+   * an INTERVAL. Only its numbers can be calculated with.
    */
   COPIED,
   NUMERIC,

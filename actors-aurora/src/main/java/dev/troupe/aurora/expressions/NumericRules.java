@@ -228,8 +228,11 @@ record NumericRules(Source in) {
       in.replace(value, Functions.call("READ", in.text(value), 0));
     } else if (numeric && column.kind() == Kind.INTEGER && value.scale() != 0) {
       fit(value, 19, 0);
-    } else if (numeric && column.kind() == Kind.TEXT) {
-      print(value);
+    } else if (numeric
+        && column.kind() == Kind.TEXT
+        && !print(value)
+        && value.scale() == Type.ENDLESS) {
+      throw Operations.refusal("filling a TEXT column", Kind.NUMERIC);
     }
   }
 

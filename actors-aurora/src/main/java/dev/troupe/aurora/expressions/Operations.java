@@ -175,14 +175,15 @@ final class Operations {
     }
   }
 
-  /** CREATE TABLE AS would leave a calculated numeric without any type. */
-  void copy(Term result) {
-    if (result.kind() == Kind.NUMERIC && result.first() >= 0 && !result.type().isStored()) {
-      in.replace(result, "CAST(" + in.text(result) + " AS NUMERIC)");
+  /** Two quotients may differ only in digits that a double lacks. */
+  void group(Term key) {
+    if (key.kind() == Kind.NUMERIC && key.scale() == Type.ENDLESS) {
+      throw TypedSql.refusal("telling quotients apart", "round(x / y, 6), or CAST(x AS REAL) / y");
     }
   }
 
   Term distinct(Term value) {
+    group(value);
     times.sort(value, false);
     return value.withExact("");
   }

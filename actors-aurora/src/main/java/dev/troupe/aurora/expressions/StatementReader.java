@@ -1,6 +1,8 @@
 package dev.troupe.aurora.expressions;
 
+import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.expressions.Tables.Column;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -10,6 +12,9 @@ final class StatementReader {
   private static final String[] CONSTRAINTS =
       "CONSTRAINT PRIMARY NOT NULL UNIQUE CHECK DEFAULT COLLATE REFERENCES GENERATED AS FOREIGN ,"
           .split(" ", -1);
+
+  /** The statement that must run before the one that was read; mostly empty. */
+  String before = "";
 
   private final Source in;
   private final Tables tables;
@@ -207,7 +212,7 @@ final class StatementReader {
 
   private void table(String name) {
     if (in.take("AS")) {
-      queries.query().forEach(it -> operations.copy(it.value()));
+      copy(in.at);
       return;
     } else if (in.take("ADD")) {
       in.take("COLUMN");
@@ -221,6 +226,31 @@ final class StatementReader {
     queries.scope.add(name, columns, List.of());
     in.at = first;
     columns.forEach(it -> constraints(it.value().type()));
+  }
+
+  /** CREATE TABLE AS would lose the declarations, so it becomes CREATE TABLE and INSERT. */
+  private void copy(int query) {
+    List<Type> types = queries.query().stream().map(it -> it.value().type()).toList();
+    in.expect("");
+    if (!in.tokens.keyword(0).equals("CREATE")
+        || types.stream().noneMatch(it -> it.kind().isGuarded())) {
+      return;
+    }
+    List<SqlColumn> described = tables.describe(in.tokens.written(query, in.tokens.size() - 1));
+    queries.requireWidth(described, types.size());
+    List<String> columns = new ArrayList<>();
+    for (SqlColumn it : described) {
+      Type type = types.get(columns.size());
+      columns.add(
+          Scope.quoted(it.name())
+              + " "
+              + (type.isStored() && !it.declaredType().isEmpty()
+                  ? it.declaredType()
+                  : type.declaration()));
+    }
+    before = in.tokens.written(0, query - 2) + " (" + String.join(", ", columns) + ")";
+    in.replace(
+        new Term(Type.of(Kind.OTHER), 0, query - 1), "INSERT INTO " + in.tokens.text(query - 2));
   }
 
   /** A table's constraint counts as a column without a name. */

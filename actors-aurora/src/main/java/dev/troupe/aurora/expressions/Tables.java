@@ -1,5 +1,6 @@
 package dev.troupe.aurora.expressions;
 
+import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.expressions.Type.Origin;
@@ -65,6 +66,11 @@ final class Tables {
       }
     }
     return false;
+  }
+
+  /** The columns of a query, with the distinct names that a table would give them. */
+  List<SqlColumn> describe(String query) {
+    return database.describe("SELECT * FROM (" + query + ")").columns();
   }
 
   boolean has(String name) {

@@ -98,9 +98,13 @@ final class TimeRules {
     } else if (numbers > 0 && (numbers == others.size() || !operator.endsWith("IN"))) {
       all.stream().filter(it -> it.kind().isTemporal()).forEach(this::requireNumber);
     } else {
+      if (named(all).isEmpty() && all.stream().anyMatch(it -> it.kind() == Kind.DATE)) {
+        all.forEach(this::requireUtc);
+      }
       Kind met = typeOfUntyped(operator, all);
       // The port reads a value for a column itself, in each form that older rows may have.
-      boolean stored = all.stream().anyMatch(it -> it.kind() == met && it.type().isStored());
+      List<Term> peers = left.kind().isTemporal() ? List.of(left) : all.subList(1, all.size());
+      boolean stored = peers.stream().allMatch(it -> it.kind() == met && it.type().isStored());
       others.forEach(it -> read(it, met, stored && !in.isView && !in.inSchema && isSingle(it)));
       if (differInSpelling(all, kind)) {
         byTime(operator, all, whole);
@@ -229,6 +233,14 @@ final class TimeRules {
         return Type.of(Kind.OTHER);
       }
       read(it, kind, false);
+      if (kind == Kind.TIMESTAMP
+          && it.kind() == Kind.UNKNOWN
+          && !in.inSchema
+          && it.first() >= 0
+          && all.stream().noneMatch(each -> each.kind() == kind && each.type().isStored())) {
+        convert(
+            it, kind); // Beside a column it keeps its zone, as it would if it were stored there.
+      }
       types.add(it.type());
     }
     if (types.stream().noneMatch(it -> it.origin() == Origin.COLUMN)) {
@@ -251,6 +263,15 @@ final class TimeRules {
           "$1::date or $1::timestamptz, or two parameters");
     } else if (kind == Kind.TIME ? it.first() >= 0 : day && !isRead) {
       convert(it, kind);
+    }
+  }
+
+  /** PostgreSQL begins a day in the session's zone, which the engine does not have. */
+  private void requireUtc(Term it) {
+    if (it.kind() == Kind.TIMESTAMPTZ && it.type().isStored() && in.declarations.hasOwnZone()) {
+      throw TypedSql.refusal(
+          "the day of a TIMESTAMPTZ in the session's zone",
+          "date(x, '+09:00') with that zone's offset, or SET TIME ZONE 'UTC'");
     }
   }
 
@@ -297,6 +318,9 @@ final class TimeRules {
     requireIso(value);
     Kind kind = value.kind();
     boolean isPart = column == Kind.DATE || column == Kind.TIME;
+    if (isPart) {
+      requireUtc(value);
+    }
     if (kind == column || kind == Kind.NULL) {
       return;
     } else if (column.isNumber()

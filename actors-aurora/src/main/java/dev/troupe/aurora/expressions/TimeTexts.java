@@ -49,6 +49,7 @@ final class TimeTexts {
   private static String moved(String operation, String text, LocalDateTime utc) {
     boolean last = utc.getYear() >= LAST_YEAR;
     return switch (operation) {
+      case "TIMESTAMP" -> text.replaceFirst("(?<=.{10}) ?(Z|[-+][\\d:]+)$", "");
       case "EARLIEST" -> spelled(utc.minusHours(ZONE_HOURS));
       case "LATEST" -> last ? "~" : utc.plusHours(ZONE_HOURS).toString();
       case "DAYS_BEFORE" -> LocalDate.parse(text.substring(0, 10)).minusDays(2).toString();

@@ -63,6 +63,14 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
     };
   }
 
+  /** The declaration of a column that is to hold its values. */
+  String declaration() {
+    return switch (kind) {
+      case NULL, UNKNOWN, FRACTION, OTHER, COPIED -> "";
+      default -> kind + (precision > 0 ? "(" + precision + ", " + scale + ")" : "");
+    };
+  }
+
   Type from(Origin other) {
     return new Type(kind, precision, scale, other);
   }

@@ -25,10 +25,11 @@ public final class TypedSql {
   /**
    * A statement as it is to run.
    *
+   * @param before a statement that takes effect together with it; mostly empty
    * @param columns those of the client's text if it has been changed; else empty
    */
   @InternalApi
-  public record Checked(String sql, List<SqlColumn> columns) {}
+  public record Checked(String before, String sql, List<SqlColumn> columns) {}
 
   /** Reads the schema as statements need it. */
   public TypedSql(Inference.Database database) {
@@ -57,11 +58,13 @@ public final class TypedSql {
     String sql = declared.substring(declared.indexOf("*/") + 2);
     if (declarations.parameters().stream().noneMatch(it -> it.isTemporal() || it == SqlType.NUMBER)
         && !tables.mayGiveGuardedTypes(sql)) {
-      return new Checked(sql, List.of());
+      return new Checked("", sql, List.of());
     }
     try {
-      String edited = new StatementReader(new Source(sql, declarations), tables).read();
-      return new Checked(edited, edited.equals(sql) ? List.of() : database.describe(sql).columns());
+      StatementReader reader = new StatementReader(new Source(sql, declarations), tables);
+      String edited = reader.read();
+      return new Checked(
+          reader.before, edited, edited.equals(sql) ? List.of() : database.describe(sql).columns());
     } catch (Source.Unreadable e) {
       database.describe(sql); // A mistake gets SQLite's own message.
       throw refusal(

@@ -23,6 +23,7 @@ final class ParameterTypes {
   final Literals literals;
   final Signature signature;
   private final int[] declared;
+  private final boolean declaresTimestamp;
   private final Map<Integer, SqlType> casts;
   private final Supplier<TypeSettings> settings;
 
@@ -36,6 +37,9 @@ final class ParameterTypes {
       Signature signature,
       Supplier<TypeSettings> settings) {
     this.declared = Arrays.stream(declared).map(ParameterTypes::unlessOpen).toArray();
+    this.declaresTimestamp =
+        Arrays.stream(declared)
+            .anyMatch(it -> it == Parameters.TIMESTAMP || it == Parameters.TIMESTAMPTZ);
     this.casts = casts;
     this.literals = literals;
     this.signature = signature;
@@ -197,6 +201,8 @@ final class ParameterTypes {
   }
 
   private Reading reading(int index) {
-    return new Reading(signature.parameter(index), settings.get());
+    Signature.Parameter place = signature.parameter(index);
+    // The signature does not know that a declared timestamp makes one of a date beside it.
+    return new Reading(declaresTimestamp ? place.with(Trait.KEEPS_HOUR) : place, settings.get());
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.expressions.Declarations;
+import dev.troupe.aurora.types.TimeCollation;
 import java.io.StringReader;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -137,6 +139,33 @@ class TypedExpressionsTest extends OnePort {
         .containsExactly(1L);
     assertThat(run("SELECT id FROM bill WHERE nullif(due, date('now')) = '2024-03-01T09:00'"))
         .containsExactly(1L);
+  }
+
+  @Test
+  void aTableFromAQueryKeepsItsTypesAndIsMadeWholeOrNotAtAll() throws SQLException {
+    assertState("22012", () -> run("CREATE TABLE other AS SELECT price / 0 FROM bill"));
+    for (int i = 0; i < 2; i++) {
+      run(
+          "CREATE TABLE IF NOT EXISTS other AS SELECT *, price * 50 AS more FROM bill WHERE id = ?",
+          "1");
+    }
+    assertThat(run("SELECT more / n FROM other WHERE due >= '2024-03-01 12:00:00'"))
+        .containsExactly(2.5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"SELECT DISTINCT price / 3 FROM bill", "SELECT price / 3 FROM bill GROUP BY 1"})
+  void quotientsAreNotToldApart(String sql) {
+    assertState("0A000", () -> run(sql));
+  }
+
+  @Test
+  void aDayIsRefusedInAnotherZone() {
+    String sql =
+        new Declarations(TimeCollation.TROUPE_TIME_CHECKED, true, List.of())
+            .before("DELETE FROM bill WHERE at < due");
+    assertThatThrownBy(() -> inPlainSqlite(sql)).hasMessageContaining("SET TIME ZONE");
   }
 
   @Test
