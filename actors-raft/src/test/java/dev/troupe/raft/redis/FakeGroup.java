@@ -2,7 +2,7 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
-import dev.troupe.raft.CallOutcomes;
+import dev.troupe.raft.FakeOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.SessionOpened;
 import dev.troupe.raft.kv.FeedPage;
@@ -167,7 +167,7 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
       }
       if (fault != null && fault.certainlyNotExecuted()) {
         failed.add(call.source());
-        CallOutcomes.fail(call, fault);
+        FakeOutcomes.fail(call, fault);
       } else {
         execute(call, fault);
       }
@@ -189,11 +189,11 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
     }
     Object outcome = outcome(call);
     if (fault != null) {
-      CallOutcomes.fail(call, fault); // executed, and nobody knows
+      FakeOutcomes.fail(call, fault); // executed, and nobody knows
     } else if (outcome instanceof byte[] reply) {
-      CallOutcomes.reply(call, reply);
+      FakeOutcomes.reply(call, reply);
     } else {
-      CallOutcomes.fail(call, (CallFailure) outcome);
+      FakeOutcomes.fail(call, (CallFailure) outcome);
     }
   }
 
@@ -215,7 +215,7 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
         return;
       }
       Call read = lateReads.remove(lateness.nextInt(lateReads.size()));
-      CallOutcomes.reply(read, machine.query(read.payload()));
+      FakeOutcomes.reply(read, machine.query(read.payload()));
     }
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
-import dev.troupe.raft.CallOutcomes;
+import dev.troupe.raft.FakeOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
@@ -55,7 +55,7 @@ class PipelineTest {
   void allBytesAreGivenBack() {
     submitted.stream()
         .filter(call -> !answered.contains(call))
-        .forEach(call -> CallOutcomes.fail(call, CallFailure.BUSY));
+        .forEach(call -> FakeOutcomes.fail(call, CallFailure.BUSY));
     if (leaves) {
       pipeline.discard();
     }
@@ -84,12 +84,12 @@ class PipelineTest {
 
   private void answer(int call, byte[] reply) {
     answered.add(submitted.get(call));
-    CallOutcomes.reply(submitted.get(call), reply);
+    FakeOutcomes.reply(submitted.get(call), reply);
   }
 
   private void fail(int call, CallFailure failure) {
     answered.add(submitted.get(call));
-    CallOutcomes.fail(submitted.get(call), failure);
+    FakeOutcomes.fail(submitted.get(call), failure);
   }
 
   private String poll() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
-import dev.troupe.raft.CallOutcomes;
+import dev.troupe.raft.FakeOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
@@ -85,7 +85,7 @@ class TurnClientTest {
     endTurn();
     set(one);
     set(other);
-    CallOutcomes.fail(submissions.get(0).get(0), CallFailure.NO_LEADER);
+    FakeOutcomes.fail(submissions.get(0).get(0), CallFailure.NO_LEADER);
     endTurn();
     assertThat(submissions).hasSize(2);
     assertThat(submissions.get(1)).extracting(Call::source).containsExactly(other);
@@ -98,7 +98,7 @@ class TurnClientTest {
     set(one);
     endTurn();
     set(one);
-    CallOutcomes.fail(submissions.get(0).get(0), CallFailure.BUSY);
+    FakeOutcomes.fail(submissions.get(0).get(0), CallFailure.BUSY);
     assertThat(poll(one)).isEqualTo("-BUSY");
     one.inputEnds();
     endTurn();
@@ -108,7 +108,7 @@ class TurnClientTest {
     set(one);
     endTurn();
     assertThat(submissions).as("sent with knowledge of it").hasSize(2);
-    CallOutcomes.reply(submissions.get(1).get(0), Resp.OK);
+    FakeOutcomes.reply(submissions.get(1).get(0), Resp.OK);
     assertThat(poll(one)).isEqualTo("+OK");
     assertThat(budget.used()).isZero();
   }

@@ -1,9 +1,9 @@
 package dev.troupe.raft;
 
 /** Lets a fake group in another package answer calls, as the real client does from this one. */
-public final class CallOutcomes {
+public final class FakeOutcomes {
 
-  private CallOutcomes() {}
+  private FakeOutcomes() {}
 
   public static void reply(Call call, byte[] reply) {
     call.onReply(reply);
