@@ -69,8 +69,8 @@ class Redis(Side):
 
 @contextmanager
 def store(options):
-    # The default heap holds 250 MB, which is too little for RQ's backlog.
-    large = options.part in (None, "backlog") and "rq" in (options.names or ["rq"])
+    # The default heap holds 250 MB, which is too little for the backlogs of these two.
+    large = options.part in (None, "backlog") and (not options.names or {"rq", "groupmq"} & set(options.names))
     with Cluster(options, java_options="-Xmx2g -XX:+UseG1GC" if large else None):
         yield Store(options)
 

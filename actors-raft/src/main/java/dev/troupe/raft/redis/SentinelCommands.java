@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * SENTINEL, ROLE, and the commands of the Sentinel port. That port is one of its own because tools
@@ -24,6 +25,14 @@ final class SentinelCommands {
               .split(" "));
 
   private static final byte[] NULL_ARRAY = "*-1\r\n".getBytes(ISO_8859_1);
+
+  private static final byte[] HELP =
+      Resp.array(
+          Stream.of(
+                  "SENTINEL MASTERS | MYID | HELP",
+                  "SENTINEL GET-MASTER-ADDR-BY-NAME | MASTER | SENTINELS | REPLICAS | CKQUORUM <master-name>")
+              .map(Resp::simple)
+              .toList());
 
   private SentinelCommands() {}
 
@@ -65,7 +74,7 @@ final class SentinelCommands {
     }
     String what = c.excerpt(1).toLowerCase(Locale.ROOT);
     Function<SentinelView, byte[]> reply = replyTo(what, c);
-    boolean namesMaster = !what.equals("masters") && !what.equals("myid");
+    boolean namesMaster = !Set.of("masters", "myid", "help").contains(what);
     String name = connection.front().sentinel.masterName();
     if (c.count() != (namesMaster ? 3 : 2)) {
       throw CommandException.arity("sentinel|" + what);
@@ -88,6 +97,7 @@ final class SentinelCommands {
       case "sentinels" -> SentinelView::sentinels;
       case "ckquorum" -> SentinelView::checkQuorum;
       case "myid" -> SentinelView::ownId;
+      case "help" -> view -> HELP;
       case "failover", "monitor", "remove", "reset", "set", "config", "flushconfig" ->
           throw new CommandException(
               "UNSUPPORTED the master is Raft's leader; `troupe members transfer` moves it");

@@ -70,6 +70,7 @@ class SentinelPortTest implements Peers {
     assertThat(sentinel.ask("SENTINEL REPLICAS shop")).isEqualTo("[]");
     assertThat(sentinel.ask("SENTINEL MASTER other")).startsWith("-ERR No such master");
     assertThat(sentinel.ask("SENTINEL MASTER")).startsWith("-ERR wrong number");
+    assertThat(sentinel.ask("SENTINEL HELP")).contains("CKQUORUM");
     assertThat(sentinel.ask("SENTINEL FAILOVER shop")).startsWith("-UNSUPPORTED");
   }
 
