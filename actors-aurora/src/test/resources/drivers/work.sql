@@ -57,7 +57,7 @@ SELECT id, doc ->> 'zip' FROM loose WHERE doc ->> 'zip' <> {year}
 SELECT day, clock, date(day, '+1 day'), time(clock), unixepoch(at), typeof(ok), typeof(n) FROM t ORDER BY id
 SELECT id FROM t WHERE strftime('%Y', at) = {year} AND id > {real} ORDER BY id
 PRAGMA user_version
-SELECT date(at), time(at) FROM t ORDER BY id
+SELECT date(at, '+00:00'), time(at) FROM t ORDER BY id
 REPLACE INTO stamps VALUES (2, {instant}) RETURNING strftime('%F', at), at < CURRENT_TIMESTAMP
 UPDATE stamps SET at = CURRENT_TIMESTAMP WHERE id = 1
 SELECT id FROM mixed WHERE CAST(v AS TEXT) = {digit}

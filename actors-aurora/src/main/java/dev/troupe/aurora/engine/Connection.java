@@ -9,6 +9,7 @@ import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.expressions.TypedSql;
+import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.AmbiguityCheck;
 import dev.troupe.aurora.types.Signature;
 import java.util.ArrayList;

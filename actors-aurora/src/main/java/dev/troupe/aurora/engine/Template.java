@@ -1,5 +1,6 @@
 package dev.troupe.aurora.engine;
 
+import dev.troupe.aurora.tokens.Tokens;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -12,17 +12,17 @@ import org.apache.pekko.annotation.InternalApi;
  * before the statement, which an older node ignores.
  *
  * @param storedZone the collation for a time with a zone and a stored one without
- * @param hasOwnZone whether the client has named a zone other than UTC
+ * @param zone the one that the client has named; empty for UTC
  * @param parameters their declared types; {@code NUMBER} stands for a numeric
  */
 @InternalApi
-public record Declarations(TimeCollation storedZone, boolean hasOwnZone, List<SqlType> parameters) {
+public record Declarations(TimeCollation storedZone, String zone, List<SqlType> parameters) {
   /** Ends the name of a time's type in a CAST, which SQLite then takes for one to text. */
   public static final String AS_TEXT = "_TEXT";
 
   private static final Pattern COMMENT =
       Pattern.compile(
-          "/\\*troupe (TROUPE_TIME_(?:UTC|LOCAL|CHECKED)) (true|false) ([-irnsdtpz]*+)\\*/");
+          "/\\*troupe (TROUPE_TIME_(?:UTC|LOCAL|CHECKED)) ([-+:/\\w]*+) ([-irnsdtpz]*+)\\*/");
   private static final String LETTERS = "-irnsdtpz";
   private static final List<SqlType> TYPES =
       List.of(
@@ -38,7 +38,8 @@ public record Declarations(TimeCollation storedZone, boolean hasOwnZone, List<Sq
 
   /** Puts the comment before a statement. */
   public String before(String sql) {
-    StringBuilder out = new StringBuilder("/*troupe " + storedZone + " " + hasOwnZone + " ");
+    String name = hasOwnZone() ? zone.replaceAll("[^-+:/\\w]", "_") : "";
+    StringBuilder out = new StringBuilder("/*troupe " + storedZone + " " + name + " ");
     parameters.forEach(it -> out.append(LETTERS.charAt(Math.max(0, TYPES.indexOf(it)))));
     return out.append("*/").append(sql).toString();
   }
@@ -52,8 +53,12 @@ public record Declarations(TimeCollation storedZone, boolean hasOwnZone, List<Sq
     MatchResult comment = COMMENT.matcher(sql).results().findFirst().orElseThrow();
     return new Declarations(
         TimeCollation.valueOf(comment.group(1)),
-        Boolean.parseBoolean(comment.group(2)),
+        comment.group(2),
         comment.group(3).chars().mapToObj(it -> TYPES.get(LETTERS.indexOf(it))).toList());
+  }
+
+  boolean hasOwnZone() {
+    return !zone.isEmpty();
   }
 
   /** Counts from 1. */

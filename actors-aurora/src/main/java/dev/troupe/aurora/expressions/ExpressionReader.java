@@ -138,6 +138,9 @@ final class ExpressionReader {
       return number(first);
     }
     Type type = atom(word);
+    if (word.equals("CURRENT_DATE")) {
+      operations.times.zone.toToday(in.since(first));
+    }
     return in.since(first).as(type);
   }
 
@@ -282,16 +285,27 @@ final class ExpressionReader {
         key.kind() == Kind.INTEGER && name.matches("\\d{1,4}") ? Integer.parseInt(name) : 0;
     if (number > 0 && number <= results.size()) {
       Term result = results.get(number - 1).value();
-      key = key.as(result.type()).withCollation(result.collation());
+      key = result.at(key);
     } else if (prefersResults && !name.isEmpty()) {
-      key = key.as(Scope.find(results, name).orElse(key.type()));
+      Term result =
+          results.stream()
+              .filter(it -> it.name().equalsIgnoreCase(name))
+              .map(Column::value)
+              .findFirst()
+              .orElse(key);
+      key = key.as(result.type()).withExact(result.exact());
     }
     if (!prefersResults) {
       operations.group(key);
     }
     operations.times.sort(key, number == 0);
+    String direction = in.is("DESC") ? " DESC" : "";
     in.take("ASC", "DESC");
     in.at += in.is("NULLS") ? 2 : 0;
+    if (!NumericRules.rest(key).isEmpty() && !queries.scope.isCorrelated) {
+      Term clause = in.since(key.first());
+      in.replace(clause, in.text(clause) + ", " + NumericRules.rest(key) + direction);
+    }
     return key;
   }
 }

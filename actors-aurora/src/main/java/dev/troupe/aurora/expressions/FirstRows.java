@@ -1,6 +1,6 @@
 package dev.troupe.aurora.expressions;
 
-import dev.troupe.aurora.engine.TokenEditor;
+import dev.troupe.aurora.tokens.TokenEditor;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;

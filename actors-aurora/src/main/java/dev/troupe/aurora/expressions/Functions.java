@@ -4,6 +4,7 @@ import dev.troupe.aurora.SqlException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.time.DateTimeException;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -72,6 +73,10 @@ public final class Functions {
       }
       case "NUMBER" -> result(decimal(one));
       case "NEAREST" -> nearest(decimal(one));
+      case "REST" -> rest(decimal(one));
+      case "WHOLE" -> one instanceof Double real ? (Object) Math.rint(real) : one;
+      case "IN_ZONE", "UTC_IN_ZONE" ->
+          one instanceof String text ? inZone(operation, text, other.toString()) : one;
       case "DIGITS" -> one instanceof Double ? one.toString() : one;
       case "READ" -> parse(one).map(Functions::nearest).orElse(one);
       case "FIT" -> parse(one).map(it -> fit(decimal(one), other.toString())).orElse(one);
@@ -88,6 +93,7 @@ public final class Functions {
           "UTC",
           "WITH_UTC",
           "SECONDS",
+          "VALID",
           "EARLIEST",
           "LATEST",
           "EARLIEST_CLOCK",
@@ -99,6 +105,20 @@ public final class Functions {
               : one;
       default -> calculate(operation, decimal(one), decimal(other)).toString();
     };
+  }
+
+  private static String inZone(String operation, String text, String zone) {
+    try {
+      return TimeTexts.inZone(text, zone, operation.startsWith("UTC"));
+    } catch (DateTimeException e) {
+      throw failure(e.getMessage());
+    }
+  }
+
+  /** The part that its double lacks, which orders the numbers that share that double. */
+  private static double rest(BigDecimal exact) {
+    double near = ((Number) nearest(exact)).doubleValue();
+    return Double.isFinite(near) ? exact.subtract(BigDecimal.valueOf(near)).doubleValue() : 0;
   }
 
   private static BigDecimal calculate(String operation, BigDecimal one, BigDecimal other) {
@@ -213,6 +233,14 @@ public final class Functions {
   }
 
   private static Optional<BigDecimal> parse(Object value) {
+    // Most values are whole or have few places, and printing them for each row is slow.
+    if (value instanceof Long whole) {
+      return Optional.of(BigDecimal.valueOf(whole));
+    } else if (value instanceof Double real
+        && Math.abs(real) < 1e11
+        && Math.rint(real * 1e4) / 1e4 == real) {
+      return Optional.of(BigDecimal.valueOf(Math.round(real * 1e4), 4).stripTrailingZeros());
+    }
     String text = value.toString().strip();
     try {
       return Optional.of(text)

@@ -15,7 +15,7 @@ enum Kind {
   TEXT,
   /**
    * A column of SQLite's own CREATE TABLE AS, whose original may have been a date or a numeric, or
-   * an INTERVAL. Only its numbers can be calculated with.
+   * an INTERVAL or MONEY. Only its numbers can be calculated with.
    */
   COPIED,
   NUMERIC,

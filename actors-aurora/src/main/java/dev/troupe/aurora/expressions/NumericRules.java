@@ -1,7 +1,7 @@
 package dev.troupe.aurora.expressions;
 
-import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.expressions.Type.Origin;
+import dev.troupe.aurora.tokens.TokenEditor;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.HashMap;
@@ -41,7 +41,8 @@ record NumericRules(Source in) {
         && kind != Kind.FRACTION
         && !(kind == Kind.INTEGER && name.equals("AVG"))) {
       boolean open = all.stream().anyMatch(it -> it.scale() != 0);
-      return whole.as(Type.of(kind.isNumber() ? kind : Kind.OTHER, open ? Type.OPEN : 0));
+      return whole.as(
+          traced(Type.of(kind.isNumber() ? kind : Kind.OTHER, open ? Type.OPEN : 0), all));
     } else if (all.size() > 2) {
       throw new Source.Unreadable(name);
     }
@@ -63,6 +64,33 @@ record NumericRules(Source in) {
     return in.inSchema
         ? in.replace(result, plain(name, all, result))
         : settle(result.withExact(exact(name, all, whole)));
+  }
+
+  private static Type traced(Type result, List<Term> operands) {
+    boolean fromNumeric =
+        operands.stream()
+            .anyMatch(it -> it.kind() == Kind.NUMERIC || it.type().origin() == Origin.NUMERIC);
+    return result.kind() == Kind.REAL && fromNumeric ? result.from(Origin.NUMERIC) : result;
+  }
+
+  /** The SQL for the digits of a quotient that its double lacks; empty for any other value. */
+  static String rest(Term it) {
+    return it.kind() == Kind.NUMERIC && it.scale() == Type.ENDLESS && !isCut(it)
+        ? Functions.call("REST", it.exact(), 0)
+        : "";
+  }
+
+  /** Compares quotients by all their digits, and seeks no literal whose cents a double lacks. */
+  void compareDigits(String operator, List<Term> all) {
+    boolean quotients =
+        !operator.matches(".*IN|CASE") && all.stream().noneMatch(it -> rest(it).isEmpty());
+    for (Term it : all) {
+      if (quotients) {
+        in.replace(it, "(" + in.text(it) + ", " + rest(it) + ")");
+      } else if (operator.matches("==?|<>|!=|.*IN") && it.exact().startsWith("'")) {
+        Functions.apply("NUMBER", TokenEditor.unquoted(it.exact()), 0L);
+      }
+    }
   }
 
   /** Whether it has lost digits on its way, as through a subquery. */
@@ -176,7 +204,7 @@ record NumericRules(Source in) {
     boolean same =
         all.stream()
             .allMatch(it -> it.scale() == type.scale() && it.type().origin() != Origin.CHOICE);
-    return same ? type : type.from(Origin.CHOICE);
+    return traced(same ? type : type.from(Origin.CHOICE), all);
   }
 
   /** Lets a choice pass on all digits of its values. */
@@ -228,6 +256,11 @@ record NumericRules(Source in) {
       in.replace(value, Functions.call("READ", in.text(value), 0));
     } else if (numeric && column.kind() == Kind.INTEGER && value.scale() != 0) {
       fit(value, 19, 0);
+    } else if (column.kind() == Kind.INTEGER && value.type().origin() == Origin.NUMERIC) {
+      if (in.inSchema) {
+        throw Operations.refusal("in the schema, making an INTEGER of a double", Kind.NUMERIC);
+      }
+      in.replace(value, Functions.call("WHOLE", in.text(value), 0));
     } else if (numeric
         && column.kind() == Kind.TEXT
         && !print(value)

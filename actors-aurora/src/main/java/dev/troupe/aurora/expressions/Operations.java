@@ -82,7 +82,9 @@ final class Operations {
       }
       case "COUNT", "EXISTS" -> whole.as(Kind.INTEGER);
       case "DATE", "TIME" -> {
-        if (all.size() == 1) {
+        if (name.equals("DATE") && !all.isEmpty()) {
+          times.toDay(all);
+        } else if (all.size() == 1) {
           times.dropZone(all.get(0), Kind.valueOf(name));
         }
         yield whole.as(Type.of(Kind.valueOf(name)).from(Origin.FUNCTION));
@@ -119,7 +121,7 @@ final class Operations {
           case TIME ->
               "time(x, '+1 hours') for another time, unixepoch(x) - unixepoch(y) for the seconds between, or strftime('%H:%M', x) for a text";
           case TIMESTAMP, TIMESTAMPTZ ->
-              "datetime(x, '+7 days', 'subsec') for another time in UTC, unixepoch(x, 'auto') for its seconds, date(x) or time(x) for a part, or strftime('%F %T', x) for a text";
+              "datetime(x, '+7 days', 'subsec') for another time in UTC, unixepoch(x, 'auto') for its seconds, date(x) or time(x) for a part, or strftime('%Y-%m', date(x)) for a text";
           default ->
               "CAST(x AS REAL) to calculate in floating point, or printf('%.2f', x) for a text";
         });
@@ -150,6 +152,9 @@ final class Operations {
         times.compare(operator, sides, width == 1 && sides.size() == all.size() ? whole : null);
       } else if (sides.size() > 1 && Kind.widest(sides) == Kind.NUMERIC) {
         numbers.compare(sides);
+        if (width == 1 && sides.size() == all.size()) {
+          numbers.compareDigits(operator, sides);
+        }
       }
     }
     return whole.as(Kind.INTEGER);
@@ -226,7 +231,7 @@ final class Operations {
   }
 
   Term cast(Term value, String declaration, Term whole) {
-    Type type = Type.declared(declaration.replace(Declarations.AS_TEXT, ""));
+    Type type = Type.requested(declaration.replace(Declarations.AS_TEXT, ""));
     if (type.kind().isTemporal() && declaration.endsWith(Declarations.AS_TEXT)) {
       return in.replace(whole.as(type), in.text(value));
     } else if (type.kind() == Kind.TEXT) {

@@ -26,6 +26,9 @@ final class Scope {
   /** Whether an expression has named one of the results. */
   boolean namesResults;
 
+  /** Whether an expression has named a column of an outer query, which ORDER BY may not. */
+  boolean isCorrelated;
+
   /** The WITH queries that have been used. */
   final Set<String> used = new HashSet<>();
 
@@ -69,6 +72,13 @@ final class Scope {
                     && (table.isEmpty() ? !it.merged() : it.table().equals(table)));
   }
 
+  private boolean has(String name) {
+    return entries.stream()
+            .anyMatch(it -> it.column().name().equalsIgnoreCase(name) || name.equals("ROWID"))
+        || find(results, name).isPresent()
+        || (outer != null && outer.has(name));
+  }
+
   static String quoted(String name) {
     return '"' + name.replace("\"", "\"\"") + '"';
   }
@@ -83,6 +93,7 @@ final class Scope {
     }
     Optional<Type> result = find(table.isEmpty() ? results : List.of(), name);
     namesResults |= result.isPresent();
+    isCorrelated |= result.isEmpty() && outer != null && outer.has(name);
     return result.orElseGet(() -> outer == null ? Type.of(Kind.OTHER) : outer.type(table, name));
   }
 

@@ -1,6 +1,6 @@
 package dev.troupe.aurora.expressions;
 
-import dev.troupe.aurora.engine.TokenEditor;
+import dev.troupe.aurora.tokens.TokenEditor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

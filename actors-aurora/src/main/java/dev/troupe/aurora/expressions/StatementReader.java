@@ -260,7 +260,7 @@ final class StatementReader {
     in.skipTo(CONSTRAINTS);
     String declaration = in.at == type ? "" : in.text(in.since(type));
     in.skipTo(",");
-    return new Column(name, Term.of(Type.declared(declaration)));
+    return new Column(name, Term.of(Type.requested(declaration)));
   }
 
   private void constraints(Type column) {

@@ -1,9 +1,9 @@
 package dev.troupe.aurora.expressions;
 
 import dev.troupe.aurora.SqlColumn;
-import dev.troupe.aurora.engine.TokenEditor;
-import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.expressions.Type.Origin;
+import dev.troupe.aurora.tokens.TokenEditor;
+import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.Inference;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 final class Tables {
   private static final Pattern GUARDED =
       Pattern.compile(
-          "(?i)\\b((CURRENT_)?(DATE|TIME)(TZ|_TEXT)?|NUM|NUMERIC|DEC|DECIMAL)\\b|TIMESTAMP|DATETIME");
+          "(?i)\\b((CURRENT_)?(DATE|TIME)(TZ|_TEXT)?|NUM|NUMERIC|DEC|DECIMAL|MONEY|INTERVAL)\\b|TIMESTAMP|DATETIME");
   private static final Pattern UTC_NOW =
       Pattern.compile("(?is)(?!.*localtime).*(current_timestamp|'now'|datetime\\().*");
 
@@ -99,7 +99,11 @@ final class Tables {
 
   private static Column column(List<Object> row) {
     boolean utc = UTC_NOW.matcher(String.valueOf(row.get(2))).matches();
-    Type type = Type.declared((String) row.get(1)).from(utc ? Origin.UTC_COLUMN : Origin.COLUMN);
+    String declaration = (String) row.get(1);
+    boolean zoned = declaration.matches("(?is)TIMETZ.*|TIME\\b.*WITH\\s.*");
+    Type type =
+        Type.declared(declaration)
+            .from(zoned ? Origin.ZONED_COLUMN : utc ? Origin.UTC_COLUMN : Origin.COLUMN);
     long hidden = (Long) row.get(3);
     return new Column((String) row.get(0), Term.of(type), hidden == 1, hidden > 1);
   }

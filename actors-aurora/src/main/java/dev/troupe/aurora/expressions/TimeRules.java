@@ -1,7 +1,7 @@
 package dev.troupe.aurora.expressions;
 
-import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.expressions.Type.Origin;
+import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.types.TimeCollation;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,11 +15,16 @@ final class TimeRules {
   private static final String SECONDS =
       "coalesce(unixepoch(%1$s) + iif(substr(CAST(%1$s AS TEXT), %2$s, 1) = '.', substr(CAST(%1$s AS TEXT), %2$s), 0), %1$s)";
 
+  /** The hours by which a range grows when its ends are in the session's zone. */
+  private static final int ZONE_MARGIN = 15;
+
+  final SessionZone zone;
   private final Source in;
   private final Map<Integer, Boolean> isDayByParameter = new HashMap<>();
 
   TimeRules(Source in) {
     this.in = in;
+    zone = new SessionZone(in);
   }
 
   /** Whether one value of this type may be stored as several texts. */
@@ -71,6 +76,8 @@ final class TimeRules {
     String named = named(all);
     if (kind == Kind.TIME) {
       return TimeCollation.TROUPE_TIME_OF_DAY.name();
+    } else if (zone.decides(all)) {
+      return TimeCollation.TROUPE_TIME_LOCAL.name();
     } else if (!named.isEmpty()
         && !named.equals(TimeCollation.TROUPE_TIME_TEXT.name())
         && (kind != Kind.TIMESTAMPTZ || in.declarations.hasOwnZone())) {
@@ -94,6 +101,8 @@ final class TimeRules {
           && kind == Kind.TIMESTAMPTZ
           && !in.inSchema) {
         convert(all.get(1), Kind.DATE); // The port's range for a time must include its day.
+      } else if (zone.appliesTo(left) && operator.matches("[<>]=")) {
+        widen(all.get(1), operator.equals(">=") ? "EARLIEST" : "LATEST");
       }
     } else if (numbers > 0 && (numbers == others.size() || !operator.endsWith("IN"))) {
       all.stream().filter(it -> it.kind().isTemporal()).forEach(this::requireNumber);
@@ -109,6 +118,14 @@ final class TimeRules {
       if (differInSpelling(all, kind)) {
         byTime(operator, all, whole);
       }
+    }
+  }
+
+  /** The port's range for a time without a zone lies around that time in UTC. */
+  private void widen(Term bound, String end) {
+    String text = in.text(bound);
+    if (text.startsWith("coalesce(") && text.contains(TimeCollation.TROUPE_TIME_LOCAL.name())) {
+      in.replace(bound, Functions.call(end, text, 0));
     }
   }
 
@@ -153,6 +170,10 @@ final class TimeRules {
     }
     String collation = collation(all);
     String range = whole == null || !named(all).isEmpty() ? "" : range(operator, all);
+    if (zone.decides(all)) {
+      boolean forDay = all.stream().anyMatch(it -> it.kind() == Kind.DATE);
+      all.stream().filter(it -> it.kind() == Kind.TIMESTAMPTZ).forEach(it -> zone.move(it, forDay));
+    }
     if (whole != null
         && operator.endsWith("BETWEEN")
         && left.kind() == Kind.TIMESTAMP
@@ -201,10 +222,12 @@ final class TimeRules {
   private String bound(Term column, String sign, String end, Term other) {
     String value = in.text(other);
     return column.type().isStored()
+            && column.type().origin() != Origin.ZONED_COLUMN
             && !in.text(column).contains("(")
             && !value.matches("(?is).*random.*")
         ? "%s COLLATE BINARY %s %s AND "
-            .formatted(in.text(column), sign, Functions.call(end, value, 0))
+            .formatted(
+                in.text(column), sign, Functions.call(end, value, zone.applies() ? ZONE_MARGIN : 0))
         : "";
   }
 
@@ -266,11 +289,14 @@ final class TimeRules {
     }
   }
 
-  /** PostgreSQL begins a day in the session's zone, which the engine does not have. */
+  /** PostgreSQL begins a day in the session's zone, which the schema does not have. */
   private void requireUtc(Term it) {
-    if (it.kind() == Kind.TIMESTAMPTZ && it.type().isStored() && in.declarations.hasOwnZone()) {
+    if (it.kind() == Kind.TIMESTAMPTZ
+        && it.type().isStored()
+        && in.declarations.hasOwnZone()
+        && in.inSchema) {
       throw TypedSql.refusal(
-          "the day of a TIMESTAMPTZ in the session's zone",
+          "in the schema, the day of a TIMESTAMPTZ in the session's zone",
           "date(x, '+09:00') with that zone's offset, or SET TIME ZONE 'UTC'");
     }
   }
@@ -289,6 +315,34 @@ final class TimeRules {
       in.replace(it, Functions.call(kind.name(), text, it.kind() == Kind.UNKNOWN ? 1 : 0));
     } else {
       throw TypedSql.refusal("in the schema, a text as a " + kind, "date(x) or time(x)");
+    }
+  }
+
+  /** Takes the arguments of date(). With a modifier of hours, the client counts from UTC. */
+  void toDay(List<Term> all) {
+    Term it = all.get(0);
+    if (it.first() < 0
+        || !all.stream().skip(1).allMatch(by -> in.text(by).matches("(?is).*(day|month|year).*"))) {
+      return;
+    }
+    if (in.text(it).equalsIgnoreCase("'now'")) {
+      zone.toToday(it);
+    } else if (zone.appliesTo(it)) {
+      zone.move(it, true);
+      convert(it, Kind.DATE);
+    } else {
+      dropZone(it, Kind.DATE);
+    }
+  }
+
+  /** The port has checked the parameters. */
+  private void requireValid(Term it, Kind column) {
+    String text = in.text(it);
+    int isDay = column == Kind.DATE ? 1 : 0;
+    if (text.matches("'[^']*'")) {
+      TimeTexts.apply("VALID", TokenEditor.unquoted(text), isDay);
+    } else if (!in.inSchema && !text.startsWith("?")) {
+      in.replace(it, Functions.call("VALID", text, isDay));
     }
   }
 
@@ -314,12 +368,28 @@ final class TimeRules {
     }
   }
 
+  /** In a TIMESTAMPTZ, the clock needs a zone to be told from a client's local time. */
+  private boolean dependsOnZone(Term instant, Kind column) {
+    return switch (column) {
+      case DATE, TIME -> true;
+      case TIMESTAMP -> instant.type().isStored();
+      case TIMESTAMPTZ ->
+          instant.first() >= 0 && in.text(instant).equalsIgnoreCase("CURRENT_TIMESTAMP");
+      default -> false;
+    };
+  }
+
   void store(Term value, Kind column) {
     requireIso(value);
     Kind kind = value.kind();
     boolean isPart = column == Kind.DATE || column == Kind.TIME;
     if (isPart) {
       requireUtc(value);
+    }
+    if (kind == Kind.UNKNOWN && value.first() >= 0) {
+      requireValid(value, column);
+    } else if (zone.appliesTo(value) && dependsOnZone(value, column)) {
+      zone.move(value, true);
     }
     if (kind == column || kind == Kind.NULL) {
       return;

@@ -3,6 +3,8 @@ package dev.troupe.aurora.expressions;
 import dev.troupe.aurora.types.TimeCollation;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -31,27 +33,58 @@ final class TimeTexts {
     }
   }
 
-  /** The number is that of the digits for SECONDS, and 1 for a DATE or TIME that had no type. */
+  /** The same instant with the offset of that zone. A bare date is a day in every zone. */
+  static String inZone(String text, String zone, boolean isUtc) {
+    Matcher form = TimeCollation.FORM.matcher(text);
+    if (!form.matches() || form.group("time") == null || (form.group("zone") == null && !isUtc)) {
+      return text;
+    }
+    return TimeCollation.inUtc(text)
+        .map(it -> it.toInstant(ZoneOffset.UTC).atZone(ZoneId.of(zone)))
+        .filter(it -> it.getYear() <= LAST_YEAR)
+        .map(it -> spelled(it.toLocalDateTime()) + it.getOffset())
+        .orElse(text);
+  }
+
+  /** Refuses a text that would pass for a time, such as the 30th of February. */
+  private static String valid(String text, boolean isDay) {
+    Matcher form = TimeCollation.FORM.matcher(text);
+    boolean resembles = form.matches() || (isDay && text.matches("(?s)\\d.*"));
+    boolean isClock = !isDay && form.matches() && form.group("date") == null;
+    String full = isClock ? "2000-01-01 " + text.replaceFirst("^24:00(:00)?$", "00:00") : text;
+    if (resembles && TimeCollation.inUtc(full).isEmpty()) {
+      throw TypedSql.refusal(
+          "storing '" + text.substring(0, Math.min(text.length(), LONGEST)) + "'",
+          "a day and hour that exist, as in 2024-03-01 09:00:00, or CAST it AS TEXT");
+    }
+    return text;
+  }
+
+  /**
+   * The number is the digits for SECONDS, further hours for EARLIEST and LATEST, and 1 for a DATE
+   * or TIME that had no type or for a VALID day.
+   */
   static String apply(String operation, String text, int number) {
     String minute = text.substring(0, Math.min(text.length(), "00:00".length()));
     return switch (operation) {
       case "DATE", "TIME" -> part(operation.toLowerCase(Locale.ROOT), text, number == 1);
+      case "VALID" -> valid(text, number == 1);
       case "SECONDS" -> rounded(text, number);
       case "EARLIEST_CLOCK" -> minute;
       case "LATEST_CLOCK" -> minute + "~";
       default ->
           TimeCollation.inUtc(text)
-              .map(utc -> moved(operation, text, utc))
+              .map(utc -> moved(operation, text, utc, ZONE_HOURS + number))
               .orElse(operation.startsWith("DAYS") ? null : text);
     };
   }
 
-  private static String moved(String operation, String text, LocalDateTime utc) {
+  private static String moved(String operation, String text, LocalDateTime utc, int hours) {
     boolean last = utc.getYear() >= LAST_YEAR;
     return switch (operation) {
       case "TIMESTAMP" -> text.replaceFirst("(?<=.{10}) ?(Z|[-+][\\d:]+)$", "");
-      case "EARLIEST" -> spelled(utc.minusHours(ZONE_HOURS));
-      case "LATEST" -> last ? "~" : utc.plusHours(ZONE_HOURS).toString();
+      case "EARLIEST" -> spelled(utc.minusHours(hours));
+      case "LATEST" -> last ? "~" : utc.plusHours(hours).toString();
       case "DAYS_BEFORE" -> LocalDate.parse(text.substring(0, 10)).minusDays(2).toString();
       case "DAYS_AFTER" ->
           last ? "~" : LocalDate.parse(text.substring(0, 10)).plusDays(3).toString();

@@ -25,6 +25,10 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
     COLUMN,
     /** A column whose default is SQLite's clock, which is in UTC. */
     UTC_COLUMN,
+    /** A TIMETZ column, whose texts lie in no order. */
+    ZONED_COLUMN,
+    /** A double that was calculated from a numeric. */
+    NUMERIC,
     /** One of SQLite's date functions, which has a single spelling for each value. */
     FUNCTION,
     /** A choice among numbers, of which some may have a smaller scale. */
@@ -38,6 +42,15 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
 
   static Type of(Kind kind, int scale) {
     return new Type(kind, 0, scale, Origin.OTHER);
+  }
+
+  /** The type of a cast or of a new column. */
+  static Type requested(String declaration) {
+    Type type = declared(declaration);
+    if (type.kind == Kind.NUMERIC && declaration.matches("(?s)[^)]*,\\s*-\\s*\\d.*")) {
+      throw TypedSql.refusal("a negative scale", "NUMERIC, and round(x, -2) for its values");
+    }
+    return type;
   }
 
   static Type declared(String declaration) {
@@ -59,7 +72,7 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
           of(
               declaration.matches("(?is)TIME(TZ)?\\b.*")
                   ? Kind.TIME
-                  : declaration.matches("(?is)NUM|INTERVAL.*") ? Kind.COPIED : Kind.OTHER);
+                  : declaration.matches("(?is)NUM|MONEY|INTERVAL.*") ? Kind.COPIED : Kind.OTHER);
     };
   }
 
@@ -76,6 +89,6 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
   }
 
   boolean isStored() {
-    return origin == Origin.COLUMN || origin == Origin.UTC_COLUMN;
+    return origin == Origin.COLUMN || origin == Origin.UTC_COLUMN || origin == Origin.ZONED_COLUMN;
   }
 }

@@ -5,8 +5,8 @@ import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE
 
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.SqlSession;
-import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.net.port.BufferBudget;
 import java.util.Comparator;
 import java.util.HashMap;

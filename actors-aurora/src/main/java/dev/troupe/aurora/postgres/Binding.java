@@ -1,9 +1,9 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.postgres.Comparisons.Bound;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
+import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.Trait;
 import java.util.ArrayList;

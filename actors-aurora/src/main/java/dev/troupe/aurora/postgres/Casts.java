@@ -1,7 +1,7 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.expressions.Declarations;
+import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.types.SqlType;
 import dev.troupe.aurora.types.TimeCollation;
 import java.util.HashMap;
@@ -23,7 +23,8 @@ final class Casts {
       Set.of("PRECISION", "VARYING", "WITH", "WITHOUT", "TIME", "ZONE");
 
   private static final String FOREIGN = "(DATE|TIME|INTERVAL|BOOL|UUID|BYTEA|JSON)";
-  private static final Pattern SIGN = Pattern.compile("(?i)::|AS\\s++" + FOREIGN);
+  private static final Pattern SIGN =
+      Pattern.compile("(?i)::|(DATE|TIME|STAMP|TZ|INTERVAL)\\s*+'|AS\\s++" + FOREIGN);
 
   private final Map<Integer, SqlType> parameters = new HashMap<>();
   private final TokenEditor tokens;
@@ -35,6 +36,12 @@ final class Casts {
         translate(at);
       } else if (tokens.keyword(at).equals("CAST") && tokens.text(at + 1).equals("(")) {
         translateCall(at);
+      } else if (tokens.text(at + 1).startsWith("'")
+          && tokens.text(at + 1).matches("'-?\\d.*")
+          && tokens.keyword(at).matches("DATE|TIME(STAMP)?(TZ)?|INTERVAL")) {
+        throw new PgError(
+            "42601",
+            "SQLite takes no type before a literal; write '2024-03-01'::date, or date(x, '+7 days') for an interval");
       }
     }
   }
@@ -55,7 +62,9 @@ final class Casts {
       name.append(' ').append(tokens.keyword(++last));
     }
     if (tokens.text(last + 1).equals("(") || tokens.text(last + 1).startsWith("[")) {
-      throw PgError.unsupported("a cast to an array, or to a type with a length,");
+      throw new PgError(
+          "0A000",
+          ":: takes no array and no type with a length; write the bare type, or CAST(x AS NUMERIC(10, 2))");
     }
     SqlType type = type(name.toString());
     tokens.replace(at - 1, last, operand(at - 1, type) + collation(type));

@@ -1,7 +1,7 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.engine.TokenEditor;
-import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.tokens.TokenEditor;
+import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.SqlType;
 import java.util.List;
 import java.util.stream.IntStream;

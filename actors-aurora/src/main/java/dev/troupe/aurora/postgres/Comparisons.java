@@ -1,6 +1,6 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.engine.TokenEditor;
+import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.types.Inference;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -23,7 +23,7 @@ final class CopyIn {
   private static final int PIECE_BYTES = 8 << 10;
 
   private static final Declarations UNDECLARED =
-      new Declarations(TimeCollation.TROUPE_TIME_UTC, false, List.of());
+      new Declarations(TimeCollation.TROUPE_TIME_UTC, "", List.of());
 
   private final SqlSession session;
   private final Steps steps;

@@ -1,9 +1,9 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
+import dev.troupe.aurora.tokens.TokenEditor;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

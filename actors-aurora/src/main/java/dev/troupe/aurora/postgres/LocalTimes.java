@@ -1,10 +1,10 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.engine.TokenEditor;
+import dev.troupe.aurora.tokens.TokenEditor;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Refuses the only SQL that depends on a session's zone: SQLite's modifiers for local time. */
+/** Refuses SQLite's modifiers for local time, which do not know a session's zone. */
 final class LocalTimes {
   private static final Pattern MODIFIER = Pattern.compile("(?i)'(localtime|utc)'");
   private static final Set<String> FUNCTIONS =

@@ -80,7 +80,7 @@ final class ParameterTypes {
   Declarations declarations(List<Integer> parameters) {
     return new Declarations(
         settings.get().storedZone(),
-        settings.get().hasOwnZone(),
+        settings.get().zone(),
         parameters.stream().map(this::stated).toList());
   }
 

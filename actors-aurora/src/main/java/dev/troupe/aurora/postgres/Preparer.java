@@ -2,7 +2,7 @@ package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlSession;
-import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.Inference;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;

@@ -1,8 +1,8 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlSession;
-import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.postgres.Runner.Describe;
+import dev.troupe.aurora.tokens.Tokens;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

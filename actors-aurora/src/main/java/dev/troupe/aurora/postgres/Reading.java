@@ -225,7 +225,10 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     if (mayBeText && !(isTime() && MOMENT.matcher(text).matches())) {
       return Argument.of(text);
     }
-    throw invalid(text, "CAST it AS TEXT");
+    boolean counted = !isTime() && TimeCollation.FORM.matcher(text).matches();
+    throw invalid(
+        text,
+        "CAST it AS TEXT" + (counted ? "; write date(x, '+7 days') to count with a date" : ""));
   }
 
   private PgError invalid(String text, String remedy) {

@@ -1,6 +1,6 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.tokens.Tokens;
 
 /**
  * Keeps the payload of a refused statement from running as statements. psql cuts a script by

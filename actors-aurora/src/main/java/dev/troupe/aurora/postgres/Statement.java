@@ -1,7 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlColumn;
-import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.Signature;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.engine.TokenEditor;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
+import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.types.TimeCollation;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.engine.TokenEditor;
-import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.postgres.Command.Kind;
 import dev.troupe.aurora.postgres.catalog.CatalogQuery;
+import dev.troupe.aurora.tokens.TokenEditor;
+import dev.troupe.aurora.tokens.Tokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

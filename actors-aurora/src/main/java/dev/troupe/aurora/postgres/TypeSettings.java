@@ -7,11 +7,11 @@ import dev.troupe.aurora.types.TimeCollation;
  *
  * @param dates the value of {@code postgres_types}
  * @param storedZone the collation for a time with a zone and a stored one without
- * @param hasOwnZone whether the client has named a zone other than UTC
+ * @param zone the one that the client has named; empty for UTC
  */
-record TypeSettings(Style style, String dates, TimeCollation storedZone, boolean hasOwnZone) {
+record TypeSettings(Style style, String dates, TimeCollation storedZone, String zone) {
   static final TypeSettings PRINTED =
-      new TypeSettings(Style.PRINTED, "off", TimeCollation.TROUPE_TIME_UTC, false);
+      new TypeSettings(Style.PRINTED, "off", TimeCollation.TROUPE_TIME_UTC, "");
 
   /** The values of {@code type_style}. */
   enum Style {
@@ -38,8 +38,12 @@ record TypeSettings(Style style, String dates, TimeCollation storedZone, boolean
     return dates.equals("on");
   }
 
+  boolean hasOwnZone() {
+    return !zone.isEmpty();
+  }
+
   TypeSettings withPostgresTypes() {
-    return new TypeSettings(style, "on", storedZone, hasOwnZone);
+    return new TypeSettings(style, "on", storedZone, zone);
   }
 
   /** Whether results that are dates or timestamps have their types. */

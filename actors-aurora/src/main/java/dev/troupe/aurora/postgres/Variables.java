@@ -136,7 +136,7 @@ final class Variables {
             default -> TimeCollation.TROUPE_TIME_CHECKED;
           };
       var style = TypeSettings.Style.valueOf(get(STYLE).toUpperCase(Locale.ROOT));
-      types = new TypeSettings(style, get(TYPES), storedZone, foreignZone().isPresent());
+      types = new TypeSettings(style, get(TYPES), storedZone, foreignZone().orElse(""));
     }
     return types;
   }

@@ -3,7 +3,7 @@ package dev.troupe.aurora.session;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.engine.Flag;
-import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.tokens.Tokens;
 import java.util.Set;
 
 /**

@@ -60,7 +60,7 @@ public enum TimeCollation {
     if (areSpelledAlike(left, right)) {
       return Arrays.compareUnsigned(left, right);
     } else if (this == TROUPE_TIME_OF_DAY) {
-      return padded(left).compareTo(padded(right));
+      return compareClocks(left, right);
     }
     Timestamp one = parse(left);
     Timestamp other = parse(right);
@@ -93,12 +93,29 @@ public enum TimeCollation {
     boolean alike = left.length == right.length;
     boolean inZone = false;
     for (int i = 0; alike && i < left.length; i++) {
-      inZone |= i >= "2000-01-01".length() && (left[i] == '+' || left[i] == '-');
+      inZone |=
+          (i >= "2000-01-01".length() || (i > 2 && left[2] == ':'))
+              && (left[i] == '+' || left[i] == '-');
       alike =
           left[i] == right[i]
               || (!inZone && Character.isDigit(left[i]) && Character.isDigit(right[i]));
     }
     return alike;
+  }
+
+  /** Two times with zones go by UTC, and then from east to west, as PostgreSQL's TIMETZ does. */
+  private static int compareClocks(byte[] left, byte[] right) {
+    Timestamp one = onOneDay(left);
+    Timestamp other = one == null || one.zone() == null ? null : onOneDay(right);
+    if (other == null || other.zone() == null) {
+      return padded(left).compareTo(padded(right));
+    }
+    int inUtc = one.utc().compareTo(other.utc());
+    return inUtc != 0 ? inUtc : one.zone().compareTo(other.zone());
+  }
+
+  private static Timestamp onOneDay(byte[] clock) {
+    return parse(("2000-01-01 " + new String(clock, ISO_8859_1)).getBytes(ISO_8859_1));
   }
 
   private static String padded(byte[] clock) {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.aurora.SqlSession;
-import dev.troupe.aurora.expressions.Declarations;
-import dev.troupe.aurora.types.TimeCollation;
 import java.io.StringReader;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -110,6 +108,10 @@ class TypedExpressionsTest extends OnePort {
     assertThat(run("SELECT id FROM bill WHERE due = '2024-04-01'")).containsExactly(1L);
     inPlainSqlite("UPDATE bill SET due = '" + noon + "' WHERE id = 2");
     assertThat(run("SELECT id FROM bill WHERE due = ?", noon)).containsExactly(1L, 2L);
+    assertThat(
+            run(
+                "UPDATE bill SET due = substr(due, 1, 10) WHERE typeof(due) = 'text' AND due LIKE '____-__-___%' RETURNING due"))
+        .containsExactly("2024-04-01");
   }
 
   @Test
@@ -160,12 +162,95 @@ class TypedExpressionsTest extends OnePort {
     assertState("0A000", () -> run(sql));
   }
 
+  /** The session keeps the zone, as it does that of a login. */
+  private void nameZone(String zone) {
+    assertState("22023", () -> run("SET TIME ZONE '" + zone + "'"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Asia/Tokyo", "GMT-09:00"})
+  void aDayBeginsInTheSessionsZone(String zone) throws SQLException {
+    run("UPDATE bill SET at = iif(id = 1, '2024-03-01 23:30Z', '2024-03-01 05:00-11:00')");
+    nameZone(zone);
+    for (String day : List.of("'2024-03-02'::date", "'2024-03-02'", "date(at)")) {
+      assertThat(run("DELETE FROM bill WHERE at < " + day + " RETURNING id")).as(day).isEmpty();
+      assertThat(run("SELECT count(*) FROM bill WHERE at >= " + day)).as(day).containsExactly(2L);
+    }
+    assertThat(run("SELECT id FROM bill WHERE at >= ?", "2024-03-02 +09")).hasSize(2);
+    assertThat(run("UPDATE bill SET due = at RETURNING due, date(at), date(at, '+0 days')"))
+        .containsOnly("2024-03-02");
+    assertThat(run("SELECT date(at, '+00:00') FROM bill")).containsOnly("2024-03-01");
+    assertThat(run("EXPLAIN QUERY PLAN SELECT * FROM bill WHERE at > CURRENT_DATE").toString())
+        .contains("bill_at");
+  }
+
+  /** At every hour, one of these has another day than UTC. */
+  @ParameterizedTest
+  @CsvSource({"Pacific/Kiritimati, +14:00", "GMT+12, -12:00"})
+  void todayIsTheSessions(String zone, String offset) throws SQLException {
+    nameZone(zone);
+    List<Object> days =
+        run(
+            "UPDATE bill SET at = CURRENT_TIMESTAMP RETURNING date('now', '"
+                + offset
+                + "'), CURRENT_DATE, date('now'), date(at)");
+    assertThat(days).containsOnly(days.get(0));
+    nameZone("No where");
+    assertState("0A000", () -> run("SELECT CURRENT_DATE"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          UPDATE bill SET due = '2024-02-30'                     | that exist
+          UPDATE bill SET due = '2024-03'                        | that exist
+          UPDATE bill SET at = '2024-03-01 25:00'                | that exist
+          INSERT INTO bill (due) SELECT '2023-02-29'             | that exist
+          CREATE TABLE other (x NUMERIC(5, -2))                  | round(x, -2)
+          SELECT CAST(n AS NUMERIC(5, -2)) FROM bill             | round(x, -2)
+          SELECT 1 FROM bill WHERE price = 12345678901234567.88  | TEXT column
+          SELECT 1 FROM bill WHERE due < date '2024-05-01'       | ::date
+          SELECT '1'::numeric(10, 2)                             | CAST(x AS NUMERIC(10, 2))
+          """)
+  void aRefusalNamesTheFormToWrite(String sql, String form) {
+    assertThatThrownBy(() -> run(sql)).hasMessageContaining(form);
+  }
+
   @Test
-  void aDayIsRefusedInAnotherZone() {
-    String sql =
-        new Declarations(TimeCollation.TROUPE_TIME_CHECKED, true, List.of())
-            .before("DELETE FROM bill WHERE at < due");
-    assertThatThrownBy(() -> inPlainSqlite(sql)).hasMessageContaining("SET TIME ZONE");
+  void countingWithADriversDateOrAnIntervalNamesTheForm() throws SQLException {
+    assertThatThrownBy(() -> run("SELECT 1 FROM bill WHERE due > ? - 7", "2024-06-01"))
+        .hasMessageContaining("date(x, '+7 days')");
+    run("CREATE TABLE other (x INTERVAL); INSERT INTO other VALUES ('01:30:00')");
+    assertState("0A000", () -> run("SELECT sum(x) FROM other"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          TIMETZ    | ('08:00+00'), ('10:00+05') | rowid FROM other ORDER BY x | [2, 1]
+          TIMETZ    | ('08:00+00'), ('10:00+05') | rowid FROM other WHERE x < '08:00+00' | [2]
+          MONEY     | (5)                        | x / 2 = 2.5 FROM other | [1]
+          TIMESTAMP | ('2024-04-01 02:00+09:00') | date(x, '+1 day') FROM other | [2024-04-02]
+          INTEGER   | ('17.99'::numeric * '0.5'::float8) | x FROM other | [9]
+          NUMERIC   | (5), (7)   | CAST(x * '0.5'::float8 AS INTEGER) FROM other | [2, 4]
+          NUMERIC   | (0.2), (1) | rowid FROM other ORDER BY (x / 7) / abs(x), rowid | [2, 1]
+          NUMERIC   | (1), (0.2) | k FROM (SELECT rowid k, x / 7 / x AS x FROM other ORDER BY x DESC, k LIMIT 1) | [2]
+          NUMERIC   | (0.2), (1) | a.rowid FROM other a, other b WHERE a.x / 7 / a.x < b.x / 7 / b.x | [2]
+          NUMERIC   | (3), (1)   | * FROM (SELECT x / 2 AS y FROM other) ORDER BY y, 1 | [0.5, 1.5]
+          NUMERIC   | (2), (1)   | (SELECT x / o.x FROM other ORDER BY 1) = 1 FROM other o | [0, 1]
+          NUMERIC   | (2), (1)   | avg(x) AS x FROM other GROUP BY rowid ORDER BY x | [1.0, 2.0]
+          """)
+  void aColumnGivesPostgresAnswer(String type, String rows, String query, String values)
+      throws SQLException {
+    run("CREATE TABLE other (x " + type + ")");
+    run("INSERT INTO other VALUES " + rows);
+    assertThat(run("SELECT " + query)).hasToString(values);
   }
 
   @Test

@@ -4,8 +4,8 @@ import static dev.troupe.aurora.postgres.catalog.CatalogQuery.row;
 import static dev.troupe.aurora.postgres.catalog.Listings.RELATIONS;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.postgres.catalog.TableText.Clause;
+import dev.troupe.aurora.tokens.Tokens;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

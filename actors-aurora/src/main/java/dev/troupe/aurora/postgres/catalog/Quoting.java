@@ -1,7 +1,7 @@
 package dev.troupe.aurora.postgres.catalog;
 
 import dev.troupe.aurora.SqlException;
-import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.tokens.Tokens;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Takes names and texts out of their quotes, and puts them into quotes. */

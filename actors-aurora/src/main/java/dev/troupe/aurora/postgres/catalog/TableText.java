@@ -1,6 +1,6 @@
 package dev.troupe.aurora.postgres.catalog;
 
-import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.tokens.Tokens;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.troupe.aurora.engine;
+package dev.troupe.aurora.tokens;
 
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
@@ -154,7 +154,8 @@ public final class Tokens {
     } while (depth > 0 && !atEnd());
   }
 
-  boolean isAny(String... words) {
+  /** Whether the token is one of these words. */
+  public boolean isAny(String... words) {
     for (String word : words) {
       if (is(word)) {
         return true;

@@ -1,4 +1,4 @@
-package dev.troupe.aurora.engine;
+package dev.troupe.aurora.tokens;
 
 import dev.troupe.aurora.types.Inference;
 import java.util.ArrayDeque;
