@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("promises")
 @Tag("processes")
 class StoredDataTest {
-  private static final int LAST_RELEASED_FORMAT = 4;
+  private static final int LAST_RELEASED_FORMAT = 5;
   private static final String TODAY = "today";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
