@@ -33,7 +33,7 @@ final class TimeTexts {
     }
   }
 
-  /** The same instant with the offset of that zone. A bare date is a day in every zone. */
+  /** Gives an instant the offset of that zone. A bare date is a day in every zone. */
   static String inZone(String text, String zone, boolean isUtc) {
     Matcher form = TimeCollation.FORM.matcher(text);
     if (!form.matches() || form.group("time") == null || (form.group("zone") == null && !isUtc)) {
