@@ -1,20 +1,12 @@
 package dev.troupe.company.example;
 
-import static dev.troupe.mapreduce.pipeline.Aggregate.count;
-import static dev.troupe.mapreduce.pipeline.Aggregate.sum;
-import static dev.troupe.mapreduce.pipeline.Condition.atLeast;
-import static dev.troupe.mapreduce.pipeline.Ordering.descending;
-
 import dev.troupe.mapreduce.api.Decimal;
-import dev.troupe.mapreduce.api.OutputKind;
-import dev.troupe.mapreduce.pipeline.Inputs;
-import dev.troupe.mapreduce.pipeline.Output;
-import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.pipeline.*;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 
 /** The ten customers who have spent the most since a day. */
-public class BestCustomers implements Pipeline {
+public class BestCustomers extends Query {
   record Order(long customer, BigDecimal total, LocalDate day) {}
 
   record Customer(long id, String name) {}
@@ -33,6 +25,6 @@ public class BestCustomers implements Pipeline {
         .groupBy(Sale::customer)
         .aggregate(Best.class, count(), sum(Sale::total))
         .top(10, descending(Best::spent).thenAscending(Best::id))
-        .write(OutputKind.PARQUET);
+        .write(PARQUET);
   }
 }

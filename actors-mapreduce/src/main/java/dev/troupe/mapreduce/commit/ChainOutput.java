@@ -126,6 +126,18 @@ public final class ChainOutput {
     }
   }
 
+  /** Makes a new folder that has these steps' folders under their names, and appears whole. */
+  public void commit(Map<String, String> named) {
+    String all = write.folder() + "/outputs";
+    named.forEach(
+        (name, step) -> {
+          if (await(files.exists(step))) { // else an earlier driver has moved it
+            await(files.move(step, all + "/" + name, false));
+          }
+        });
+    await(files.move(all, write.table(), false));
+  }
+
   /** The {@link CommitNotes}, once it has committed. */
   public Map<String, Long> notes() {
     return notes;

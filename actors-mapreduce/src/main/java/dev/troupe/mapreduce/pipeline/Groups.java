@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.pipeline;
 
 import dev.troupe.mapreduce.pipeline.aggregate.ResultRow;
+import dev.troupe.mapreduce.pipeline.composed.Ranks;
 import dev.troupe.mapreduce.pipeline.operator.GroupKey;
 import dev.troupe.mapreduce.pipeline.operator.OrderedRows;
 import dev.troupe.mapreduce.pipeline.type.RowType;
@@ -47,7 +48,31 @@ public final class Groups<K, T> {
   /** Shows a function each group's rows in this order, as for running totals or sessions. */
   public <R> Table<R> inOrder(Ordering<T> order, Class<R> result, GroupFn<K, T, R> function) {
     return table.shuffled(
-        OrderedRows.groups(table.node().type(), key, order.key(), UserFunction.of(function)),
+        OrderedRows.groups(
+            table.node().type(), key, order.key(), UserFunction.of(function), "inOrder"),
         RowType.of(result));
+  }
+
+  /**
+   * A row for each row and its number in this order, which begins with 1 in each group. The rows of
+   * a tie are numbered as their table has them.
+   */
+  public <R> Table<R> rowNumber(Ordering<T> order, Fn2<T, Long, R> result) {
+    return ranked(Ranks.Kind.ROW_NUMBER, order, result);
+  }
+
+  /** Like {@link #rowNumber}, but a tie shares its first number: 1, 1, 3. */
+  public <R> Table<R> rank(Ordering<T> order, Fn2<T, Long, R> result) {
+    return ranked(Ranks.Kind.RANK, order, result);
+  }
+
+  /** Like {@link #rank}, but without a gap after a tie: 1, 1, 2. */
+  public <R> Table<R> denseRank(Ordering<T> order, Fn2<T, Long, R> result) {
+    return ranked(Ranks.Kind.DENSE_RANK, order, result);
+  }
+
+  private <R> Table<R> ranked(Ranks.Kind kind, Ordering<T> order, Fn2<T, Long, R> result) {
+    UserFunction own = UserFunction.of(result);
+    return table.shuffled(Ranks.of(kind, table.node().type(), key, order.key(), own), own.result());
   }
 }

@@ -45,12 +45,11 @@ public final class Inputs {
     if (output == null) {
       throw new InvalidJobException(name + ".define returns null, and not the result of write()");
     }
-    review.returned(output.destination());
+    review.returned(output);
     Plan plan =
         Planner.plan(
             name.isEmpty() || pipeline.getClass().isSynthetic() ? "pipeline" : name,
-            output.table(),
-            output.destination(),
+            output.goals(),
             count);
     return review.of(plan, parameters);
   }

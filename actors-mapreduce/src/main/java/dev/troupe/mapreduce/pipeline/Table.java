@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.pipeline.aggregate.Aggregation;
 import dev.troupe.mapreduce.pipeline.aggregate.Aggregator;
 import dev.troupe.mapreduce.pipeline.aggregate.ResultRow;
+import dev.troupe.mapreduce.pipeline.composed.Functions;
 import dev.troupe.mapreduce.pipeline.join.BucketJoin;
 import dev.troupe.mapreduce.pipeline.join.JoinKind;
 import dev.troupe.mapreduce.pipeline.join.JoinSide;
@@ -17,6 +18,7 @@ import dev.troupe.mapreduce.pipeline.operator.Step;
 import dev.troupe.mapreduce.pipeline.operator.Where;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Node;
+import dev.troupe.mapreduce.pipeline.plan.Planner;
 import dev.troupe.mapreduce.pipeline.review.Review;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.Site;
@@ -152,29 +154,76 @@ public final class Table<T> {
     return joined(JoinKind.FULL, right, key, rightKey, result);
   }
 
+  /** The rows that have a partner in the right table, each once, as with SQL's {@code EXISTS}. */
+  public <U, A, B> Table<T> semiJoin(Table<U> right, Fn<T, A> key, Fn<U, B> rightKey) {
+    UserFunction left = Functions.left(node.type(), Site.ofCaller());
+    return joinedWithKeys(right, reviewed(JoinKind.INNER, right, key, rightKey, left));
+  }
+
   /**
-   * Makes this table the pipeline's result.
+   * The rows that have no partner in the right table, as with SQL's {@code NOT EXISTS}. So it keeps
+   * a row whose key is missing.
+   */
+  public <U, A, B> Table<T> antiJoin(Table<U> right, Fn<T, A> key, Fn<U, B> rightKey) {
+    UserFunction alone = Functions.leftIfAlone(node.type(), Site.ofCaller());
+    return joinedWithKeys(right, reviewed(JoinKind.LEFT, right, key, rightKey, alone))
+        .then(new RowSteps.FlatMapping(Functions.same(alone.result(), alone.site())), node.type());
+  }
+
+  /** A row for each pair of rows. One task makes them all, unless the right table is broadcast. */
+  public <U, R> Table<R> crossJoin(Table<U> right, Fn2<T, U, R> result) {
+    UserFunction key = Functions.constantKey(Site.ofCaller());
+    return joined(
+        right,
+        JoinSpec.of(
+            JoinKind.INNER,
+            new JoinSide(node.type(), key),
+            new JoinSide(right.node.type(), key),
+            UserFunction.of(result)));
+  }
+
+  /**
+   * Makes this table the pipeline's result, or one of {@link Output#all several}.
    *
    * @param foldersBy columns whose values name folders such as {@code day=2026-12-01}
    */
   public Output write(OutputKind kind, String... foldersBy) {
-    Destination result = Destination.of(kind, List.of(foldersBy), node.type(), Site.ofCaller());
-    review.made(result, List.of(node));
-    return new Output(node, result);
+    Destination.Result result =
+        Destination.of(kind, List.of(foldersBy), node.type(), Site.ofCaller());
+    return new Output(List.of(new Planner.Goal(node, result)), List.of(node), review);
   }
 
   private <R> Table<R> joined(
       JoinKind kind, Table<?> right, Object key, Object rightKey, Object result) {
+    return joined(right, reviewed(kind, right, key, rightKey, UserFunction.of(result)));
+  }
+
+  private JoinSpec reviewed(
+      JoinKind kind, Table<?> right, Object key, Object rightKey, UserFunction result) {
     JoinSpec join =
         JoinSpec.of(
             kind,
             new JoinSide(node.type(), UserFunction.of(key)),
             new JoinSide(right.node.type(), UserFunction.of(rightKey)),
-            UserFunction.of(result));
+            result);
+    review.joined(join);
+    return join;
+  }
+
+  /** Joins with the right table's distinct keys, so that no row has more than one partner. */
+  private <R> Table<R> joinedWithKeys(Table<?> right, JoinSpec join) {
+    UserFunction key = join.right().key();
+    Table<?> keys = right.then(new RowSteps.Mapping(key), key.result()).distinct();
+    JoinSide ofKeys = new JoinSide(key.result(), Functions.same(key.result(), key.site()));
+    return joined(
+        right.broadcast ? keys.broadcast() : keys,
+        JoinSpec.of(join.kind(), join.left(), ofKeys, join.result()));
+  }
+
+  private <R> Table<R> joined(Table<?> right, JoinSpec join) {
     if (broadcast && !right.broadcast) {
       throw join.site().mistake("only the right table of a join can be broadcast: swap the two");
     }
-    review.joined(join);
     return new Table<>(
         right.broadcast
             ? new Node.Broadcast(node, right.node, join.checkedForBroadcast())

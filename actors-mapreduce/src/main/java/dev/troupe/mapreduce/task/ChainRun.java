@@ -61,6 +61,14 @@ public final class ChainRun implements Steps {
     /** Makes a step's folder the chain's output, or a part of it. */
     void commit(String folder) throws InterruptedException;
 
+    /**
+     * Makes the chain's output a new folder that has the folders of these steps.
+     *
+     * @param named the steps' folders, by the names that they get
+     * @param last the one among them that the chain has returned
+     */
+    void commit(String last, Map<String, String> named) throws InterruptedException;
+
     void delete(String folder) throws InterruptedException;
 
     /** Makes a small file. */
@@ -111,6 +119,7 @@ public final class ChainRun implements Steps {
   private final String folder;
   private Parameters parameters;
   private final Map<String, JobStatus> kept = new HashMap<>();
+  private final Map<String, String> named = new TreeMap<>();
   private boolean begun;
   private int count;
   private long begunMillis;
@@ -146,7 +155,11 @@ public final class ChainRun implements Steps {
       throw new InvalidJobException(e.getMessage(), e);
     }
     JobStatus last = statusOf(result);
-    backend.commit(result.folder());
+    if (named.containsValue(result.folder())) {
+      backend.commit(result.folder(), named);
+    } else {
+      backend.commit(result.folder());
+    }
     return CommitNotes.addedTo(ofChain(last, output), backend.commitNotes());
   }
 
@@ -236,6 +249,11 @@ public final class ChainRun implements Steps {
     String path = folder + "/before-step-" + (count + 1);
     backend.write(path, bytes);
     return path;
+  }
+
+  /** If the chain returns one of the steps kept so, each becomes a folder within the output. */
+  public void keepAs(String name, Step step) {
+    named.put(name, step.folder());
   }
 
   /** Gives a step the name and the counters that the chain reports if it becomes the output. */

@@ -132,6 +132,19 @@ record LocalSteps(
   }
 
   @Override
+  public void commit(String last, Map<String, String> named) {
+    try {
+      Path all = Files.createDirectory(folder.path().resolve("outputs"));
+      for (Map.Entry<String, String> step : named.entrySet()) {
+        Files.move(Path.of(step.getValue()), all.resolve(step.getKey()));
+      }
+      folder.moveOut(all, target);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
   public void delete(String step) {
     try {
       TemporaryFolder.delete(Path.of(step));

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,24 @@ class RandomPipelinesTest {
       } else {
         assertThat(many).as("seed %s", seed).isEqualTo(few);
       }
+    }
+  }
+
+  @Test
+  void severalOutputsEachHaveTheirOwnRows() {
+    for (long seed : seeds(5).toArray()) {
+      RandomQuery query = new RandomQuery();
+      Map<String, String> parameters = new TreeMap<>(RandomQuery.parameters(seed));
+      parameters.put("outputs", "4");
+      Map<String, List<Object>> listed =
+          InMemory.runAll(query, parameters, RandomQuery.inputs(seed).toArray(List<?>[]::new));
+      assertThat(listed.keySet()).isEqualTo(query.expectedByName.keySet());
+      check(seed, query, listed.get("m"));
+      query.expectedByName.forEach(
+          (name, rows) ->
+              assertThat(lines(listed.get(name), false))
+                  .as("seed %s, output %s", seed, name)
+                  .isEqualTo(lines(rows, false)));
     }
   }
 

@@ -1,13 +1,18 @@
 package dev.troupe.mapreduce.queries;
 
+import static dev.troupe.mapreduce.pipeline.Aggregate.collect;
+import static dev.troupe.mapreduce.pipeline.Aggregate.collectDistinct;
 import static dev.troupe.mapreduce.pipeline.Aggregate.count;
 import static dev.troupe.mapreduce.pipeline.Aggregate.countDistinct;
 import static dev.troupe.mapreduce.pipeline.Aggregate.custom;
+import static dev.troupe.mapreduce.pipeline.Aggregate.discretePercentile;
 import static dev.troupe.mapreduce.pipeline.Aggregate.ifAny;
 import static dev.troupe.mapreduce.pipeline.Aggregate.max;
 import static dev.troupe.mapreduce.pipeline.Aggregate.mean;
+import static dev.troupe.mapreduce.pipeline.Aggregate.median;
 import static dev.troupe.mapreduce.pipeline.Aggregate.min;
 import static dev.troupe.mapreduce.pipeline.Aggregate.ofPresent;
+import static dev.troupe.mapreduce.pipeline.Aggregate.percentile;
 import static dev.troupe.mapreduce.pipeline.Aggregate.sum;
 import static dev.troupe.mapreduce.pipeline.Condition.atLeast;
 import static dev.troupe.mapreduce.pipeline.Condition.between;
@@ -35,11 +40,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -78,6 +85,10 @@ public final class RandomQuery implements Pipeline {
 
   record Whole(long rows, Optional<Long> keys, Optional<String> last, double sum) {}
 
+  record Spread(Optional<Long> key, double median, Optional<Double> high, String low) {}
+
+  record Lists(String tag, List<Long> all, List<Optional<Long>> keys, List<Double> byN) {}
+
   /** A table, and the rows that it must have. */
   private record Known(Table<Row> table, List<Row> rows) {}
 
@@ -91,6 +102,9 @@ public final class RandomQuery implements Pipeline {
   List<Row> expected;
 
   boolean ordered;
+
+  /** The rows of each output, if the parameter {@code outputs} asks for several. */
+  final Map<String, List<Row>> expectedByName = new TreeMap<>();
 
   /** The rows of each input. */
   public static List<List<Row>> inputs(long seed) {
@@ -139,7 +153,22 @@ public final class RandomQuery implements Pipeline {
     ordered = random.nextBoolean();
     boolean down = random.nextBoolean();
     expected = ordered ? all.rows.stream().sorted(plainOrder(down)).toList() : all.rows;
-    return (ordered ? all.table.sort(order(down)) : all.table).write(OutputKind.JSON_LINES);
+    Output last = (ordered ? all.table.sort(order(down)) : all.table).write(OutputKind.JSON_LINES);
+    long count = in.parameters().get("outputs", 1);
+    return count == 1 ? last : withEarlierTables(last, count);
+  }
+
+  /** The outputs are planned by their names, so "m" comes among the others. */
+  private Output withEarlierTables(Output last, long count) {
+    Map<String, Output> outputs = new TreeMap<>(Map.of("m", last));
+    expectedByName.put("m", expected);
+    while (outputs.size() < count) {
+      Known known = steps(made.get(random.nextInt(made.size())));
+      String name = (random.nextBoolean() ? "a" : "z") + outputs.size();
+      outputs.put(name, known.table.write(OutputKind.JSON_LINES));
+      expectedByName.put(name, known.rows);
+    }
+    return Output.all(outputs);
   }
 
   private Known source(Inputs in, int position) {
@@ -175,7 +204,7 @@ public final class RandomQuery implements Pipeline {
     long n = random.nextInt(-3, 3);
     int count = random.nextInt(1, 30);
     boolean down = random.nextBoolean();
-    return switch (random.nextInt(14)) {
+    return switch (random.nextInt(19)) {
       case 0 ->
           new Known(
               table.filter(row -> row.n % divisor != n), keep(rows, row -> row.n % divisor != n));
@@ -215,6 +244,13 @@ public final class RandomQuery implements Pipeline {
                   .flatMap(Row.class, Batch::rows),
               rows);
       case 12 -> counted(table, rows);
+      case 13 ->
+          new Known(
+              table.groupBy(Row::tag).rowNumber(order(down), RandomQuery::numbered),
+              byGroup(rows, Row::tag, group -> plainNumbers(first(group, group.size(), down))));
+      case 14, 15 -> ranked(table, rows, down, random.nextBoolean());
+      case 16 -> spread(table, rows, random.nextInt(101));
+      case 17 -> lists(table, rows);
       default ->
           new Known(
               table
@@ -224,6 +260,120 @@ public final class RandomQuery implements Pipeline {
                       (key, hash) -> new Row(Optional.of(key), "", hash, 1)),
               byGroup(rows, Row::n, RandomQuery::plainHash));
     };
+  }
+
+  private static Row numbered(Row row, long number) {
+    return new Row(row.key, row.tag, number, row.x);
+  }
+
+  private static List<Row> plainNumbers(List<Row> sorted) {
+    return IntStream.range(0, sorted.size()).mapToObj(i -> numbered(sorted.get(i), i + 1)).toList();
+  }
+
+  /** A rank is one more than the number of rows, or of different keys, that come before. */
+  private static Known ranked(Table<Row> table, List<Row> rows, boolean down, boolean dense) {
+    Ordering<Row> order = down ? descending(Row::key) : ascending(Row::key);
+    Comparator<Long> keys =
+        Comparator.nullsLast(down ? Comparator.<Long>reverseOrder() : Comparator.naturalOrder());
+    List<Row> plain = new ArrayList<>();
+    for (Row row : rows) {
+      Stream<Optional<Long>> before =
+          rows.stream()
+              .filter(other -> other.tag.equals(row.tag))
+              .map(Row::key)
+              .filter(key -> keys.compare(key.orElse(null), row.key.orElse(null)) < 0);
+      plain.add(numbered(row, 1 + (dense ? before.distinct() : before).count()));
+    }
+    var groups = table.groupBy(Row::tag);
+    return new Known(
+        dense
+            ? groups.denseRank(order, RandomQuery::numbered)
+            : groups.rank(order, RandomQuery::numbered),
+        plain);
+  }
+
+  private static Known spread(Table<Row> table, List<Row> rows, int percent) {
+    return new Known(
+        table
+            .groupBy(Row::key)
+            .aggregate(
+                Spread.class,
+                median(Row::x),
+                ofPresent(RandomQuery::ifEven, percentile(percent / 100.0, n -> n)),
+                discretePercentile(percent / 100.0, Row::tag))
+            .flatMap(Row.class, RandomQuery::rowsOfSpread),
+        byGroup(rows, Row::key, group -> rowsOfSpread(plainSpread(group, percent))));
+  }
+
+  private static Optional<Long> ifEven(Row row) {
+    return Optional.of(row.n).filter(n -> n % 2 == 0);
+  }
+
+  private static Spread plainSpread(List<Row> group, int percent) {
+    List<String> tags = group.stream().map(Row::tag).sorted().toList();
+    return new Spread(
+        group.get(0).key,
+        interpolated(group.stream().map(row -> new BigDecimal(row.x)), 50).orElseThrow(),
+        interpolated(group.stream().flatMap(r -> ifEven(r).stream()).map(BigDecimal::new), percent),
+        tags.get(
+            IntStream.range(0, tags.size())
+                .filter(i -> 100 * (i + 1) >= percent * tags.size())
+                .findFirst()
+                .orElseThrow()));
+  }
+
+  private static Optional<Double> interpolated(Stream<BigDecimal> values, int percent) {
+    List<BigDecimal> sorted = values.sorted().toList();
+    if (sorted.isEmpty()) {
+      return Optional.empty();
+    }
+    int place = percent * (sorted.size() - 1);
+    BigDecimal low = sorted.get(place / 100).multiply(new BigDecimal(100 - place % 100));
+    BigDecimal high = sorted.get((place + 99) / 100).multiply(new BigDecimal(place % 100));
+    return Optional.of(low.add(high).movePointLeft(2).doubleValue());
+  }
+
+  private static List<Row> rowsOfSpread(Spread all) {
+    return List.of(
+        new Row(all.key, all.low, 0, all.median),
+        new Row(all.key, all.low, all.high.isPresent() ? 1 : 2, all.high.orElse(0.0)));
+  }
+
+  private static Known lists(Table<Row> table, List<Row> rows) {
+    return new Known(
+        table
+            .groupBy(Row::tag)
+            .aggregate(
+                Lists.class,
+                collect(Row::n),
+                collectDistinct(Row::key),
+                collect(Row::x, descending(Row::n)))
+            .flatMap(Row.class, RandomQuery::rowsOfLists),
+        byGroup(rows, Row::tag, group -> rowsOfLists(plainLists(group))));
+  }
+
+  private static Lists plainLists(List<Row> group) {
+    return new Lists(
+        group.get(0).tag,
+        group.stream().map(Row::n).sorted().toList(),
+        group.stream().sorted(plainOrder(false)).map(Row::key).distinct().toList(),
+        group.stream()
+            .sorted(Comparator.comparing(Row::n).reversed().thenComparing(Row::x))
+            .map(Row::x)
+            .toList());
+  }
+
+  /** They show the place of each value in its list. */
+  private static List<Row> rowsOfLists(Lists lists) {
+    return IntStream.range(0, lists.all.size())
+        .mapToObj(
+            i ->
+                new Row(
+                    lists.keys.get(i % lists.keys.size()),
+                    lists.tag,
+                    lists.all.get(i) * 3 + i,
+                    lists.byN.get(i)))
+        .toList();
   }
 
   /** Passes on the same list again and again. */
@@ -324,10 +474,22 @@ public final class RandomQuery implements Pipeline {
   }
 
   private Known combine(Known left, Known right) {
-    int kind = random.nextInt(4);
+    int kind = random.nextInt(7);
     boolean byBoth = random.nextBoolean();
-    boolean broadcast = random.nextBoolean() && kind < 2;
-    List<Row> rows = plainJoin(left.rows, right.rows, byBoth, kind);
+    boolean broadcast = random.nextBoolean() && kind != 2;
+    List<Row> rows =
+        switch (kind) {
+          case 4, 5 ->
+              keep(
+                  left.rows,
+                  a -> plainJoin(List.of(a), right.rows, byBoth, 0).isEmpty() == (kind == 5));
+          case 6 ->
+              left.rows.stream()
+                  .flatMap(a -> right.rows.stream().map(b -> pair(Optional.of(a), Optional.of(b))))
+                  .limit(MOST_ROWS + 1)
+                  .toList();
+          default -> plainJoin(left.rows, right.rows, byBoth, kind);
+        };
     if (kind == 3 || rows.size() > MOST_ROWS) {
       return new Known(
           left.table.union(right.table),
@@ -342,6 +504,9 @@ public final class RandomQuery implements Pipeline {
           case 0 ->
               left.table.join(other, key, key, (a, b) -> pair(Optional.of(a), Optional.of(b)));
           case 1 -> left.table.leftJoin(other, key, key, (a, b) -> pair(Optional.of(a), b));
+          case 4 -> left.table.semiJoin(other, key, key);
+          case 5 -> left.table.antiJoin(other, key, key);
+          case 6 -> left.table.crossJoin(other, (a, b) -> pair(Optional.of(a), Optional.of(b)));
           default -> left.table.fullJoin(other, key, key, RandomQuery::pair);
         },
         rows);

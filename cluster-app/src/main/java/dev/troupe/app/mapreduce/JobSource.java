@@ -1,5 +1,6 @@
 package dev.troupe.app.mapreduce;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.kryo.KryoMessage;
@@ -34,6 +35,14 @@ public record JobSource(Path jar, Optional<String> className) {
   /** Workers may have an older Java than the command. */
   private static final int OLDEST_JAVA = 17;
 
+  private static final Pattern QUERY = Pattern.compile("\\bextends\\s+Query\\b");
+  private static final Pattern ONE_IMPORT =
+      Pattern.compile("(?m)^\\h*import\\s+dev\\.troupe\\.mapreduce\\.pipeline\\.\\*;");
+
+  /** They have the types and the annotations of columns. */
+  private static final String IMPLIED_IMPORTS =
+      " import dev.troupe.mapreduce.api.*; import java.math.*; import java.time.*; import java.util.*;";
+
   /**
    * Compiles the file, and the files beside it that it uses, into a jar in this folder.
    *
@@ -53,9 +62,14 @@ public record JobSource(Path jar, Optional<String> className) {
     Path classes = Files.createDirectory(folder.resolve("classes"));
     StringWriter messages = new StringWriter();
     PrintWriter out = new PrintWriter(messages);
-    if (javac.run(out, out, arguments(source, libraries, classes)) != 0) {
-      throw new InvalidJobException(
-          source + " does not compile:\n" + messages.toString().stripTrailing());
+    Path compiled = withImpliedImports(source, folder).toAbsolutePath();
+    if (javac.run(out, out, arguments(compiled, sourceRoot(source), libraries, classes)) != 0) {
+      String text =
+          messages
+              .toString()
+              .replace(compiled.toString(), source.toAbsolutePath().toString())
+              .replace(IMPLIED_IMPORTS, "");
+      throw new InvalidJobException(source + " does not compile:\n" + text.stripTrailing());
     }
     Path jar = folder.resolve("job.jar");
     String wanted = "/" + source.getFileName().toString().replaceFirst("java$", "class");
@@ -67,9 +81,22 @@ public record JobSource(Path jar, Optional<String> className) {
             .map(entry -> entry.replaceFirst("\\.class$", "").replace('/', '.')));
   }
 
+  /**
+   * A copy of a {@code Query}'s file with more imports, as jshell adds some; else the file itself.
+   * They join the line of the one import, so that all lines keep their numbers.
+   */
+  private static Path withImpliedImports(Path source, Path folder) throws IOException {
+    String text = Files.readString(source, ISO_8859_1); // keeps any bytes
+    if (!QUERY.matcher(text).find() || !ONE_IMPORT.matcher(text).find()) {
+      return source;
+    }
+    Path copy = Files.createDirectory(folder.resolve("source")).resolve(source.getFileName());
+    return Files.writeString(
+        copy, ONE_IMPORT.matcher(text).replaceFirst("$0" + IMPLIED_IMPORTS), ISO_8859_1);
+  }
+
   /** The class path is what a task sees. */
-  private static String[] arguments(Path source, List<Path> libraries, Path classes)
-      throws IOException {
+  private static String[] arguments(Path source, Path root, List<Path> libraries, Path classes) {
     String classPath =
         Stream.concat(
                 Stream.of(Job.class, KryoMessage.class)
@@ -80,11 +107,11 @@ public record JobSource(Path jar, Optional<String> className) {
     List<String> arguments =
         new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-encoding", "UTF-8"));
     arguments.addAll(List.of("-cp", classPath, "-d", classes.toString()));
-    arguments.addAll(List.of("-sourcepath", sourceRoot(source).toString()));
+    arguments.addAll(List.of("-sourcepath", root.toString()));
     if (Runtime.version().feature() > OLDEST_JAVA) {
       arguments.add("--release=" + OLDEST_JAVA);
     }
-    arguments.add(source.toAbsolutePath().toString());
+    arguments.add(source.toString());
     return arguments.toArray(String[]::new);
   }
 

@@ -272,6 +272,11 @@ public record JobSubmission(
     }
 
     @Override
+    public void commit(String last, Map<String, String> named) {
+      table.commit(named);
+    }
+
+    @Override
     public void delete(String step) {
       await(files.delete(step));
     }

@@ -112,6 +112,30 @@ class BackgroundChainTest {
     }
   }
 
+  /** The first driver dies when it has gathered one of the two outputs. */
+  public static final class TwoOutputs implements Pipeline {
+    @Override
+    public Output define(Inputs in) {
+      var lines = in.lines().distinct();
+      return Output.all(
+          Map.of(
+              "same", lines.write(OutputKind.TEXT),
+              "length", lines.map(String::length).write(OutputKind.TEXT)));
+    }
+
+    @Override
+    public Steps.Step run(Steps steps) throws InterruptedException {
+      Steps.Step last = Pipeline.super.run(steps);
+      if (DRIVERS.incrementAndGet() == 1) {
+        String folder = last.folder().replaceFirst("/step-3$", "");
+        await(gfs.mkdirs(folder + "/outputs"));
+        await(gfs.rename(folder + "/step-2", folder + "/outputs/length", false));
+        throw new OutOfMemoryError();
+      }
+      return last;
+    }
+  }
+
   /** Counts the words of a copy, with the job that the test has made. */
   public static final class Held implements Chain {
     static volatile HeldWordCount job;
@@ -191,6 +215,19 @@ class BackgroundChainTest {
     JobStatus ended = end(jobs.submit(Stamped.class, IN, "/stamped", Map.of()));
 
     assertThat(await(jobs.outputLines(ended))).containsExactly("a b1");
+    assertThat(DRIVERS).hasValue(2);
+  }
+
+  @Test
+  void aSecondDriverGathersTheRestOfSeveralOutputs() {
+    JobStatus ended = end(jobs.submit(TwoOutputs.class, IN, "/two", Map.of("job.reducers", "1")));
+
+    assertThat(ended.error()).isEmpty();
+    assertThat(await(gfs.readString("/two/length/part-m-00000"))).isEqualTo("3\n");
+    assertThat(await(gfs.readString("/two/same/part-m-00000"))).isEqualTo("a b\n");
+    assertThat(await(gfs.list("/two")))
+        .extracting(file -> file.path())
+        .containsExactly("/two/length", "/two/same");
     assertThat(DRIVERS).hasValue(2);
   }
 

@@ -150,17 +150,23 @@ public record Aggregation(
     private final Codec<Object> keys = key.type().keyCodec();
     private final List<Accumulator> receivers = new ArrayList<>();
     private final Supplier<Accumulator[]> accumulators;
-    private boolean anyGroup;
+    private final long mostCollected;
+    private long collected;
+
+    /** Null before the first group. */
+    private ShuffleKey current;
 
     ReduceSide(Consumer<Object> next, Task task) {
       this.next = next;
       this.task = task;
+      mostCollected = Task.quarterOfHeap(task.parameters());
       accumulators = open(this);
     }
 
     @Override
     public void group(ShuffleKey group, Iterator<byte[]> values) {
-      anyGroup = true;
+      current = group;
+      collected = 0;
       Accumulator[] states = accumulators.get();
       while (values.hasNext()) {
         ByteSource in = new ByteSource(values.next());
@@ -176,13 +182,28 @@ public record Aggregation(
       }
       Object[] results = new Object[states.length];
       Arrays.setAll(results, i -> states[i].result());
-      next.accept(result.make(keys.read(new ByteSource(group.group())), results));
+      next.accept(result.make(currentKey(), results));
+    }
+
+    private Object currentKey() {
+      return keys.read(new ByteSource(current.group()));
+    }
+
+    @Override
+    public void collected(long bytes) {
+      collected += bytes;
+      if (collected > mostCollected) {
+        throw site.mistake(
+            "the collected values of %.200s need more than %s MB, a quarter of a task's heap; go through them with inOrder, keep fewer with top, or raise -D job.heap-megabytes"
+                .formatted(
+                    key.isNone() ? "the table" : "the group " + currentKey(), mostCollected >> 20));
+      }
     }
 
     /** As in SQL, the aggregate of a whole table has its row also if the table is empty. */
     @Override
     public void finish() {
-      if (key.isNone() && !anyGroup) {
+      if (key.isNone() && current == null) {
         group(new ShuffleKey(ShuffleKey.none(), ShuffleKey.none()), Collections.emptyIterator());
       }
     }

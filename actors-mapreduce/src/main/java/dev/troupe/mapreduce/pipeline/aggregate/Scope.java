@@ -27,5 +27,8 @@ interface Scope {
   /** Counts memory that a state has grown by. */
   default void charge(long bytes) {}
 
+  /** Counts memory of the group's lists; throws the user's mistake if they take too much. */
+  default void collected(long bytes) {}
+
   ByteSink newSink();
 }

@@ -65,8 +65,9 @@ public record OrderedRows(
   }
 
   /** The results of a function that sees each group. */
-  public static Shuffle groups(RowType rows, GroupKey key, SortKey order, UserFunction function) {
-    return of(rows, key, order, ALL, function, Partitioning.HASH, "inOrder", function.site());
+  public static Shuffle groups(
+      RowType rows, GroupKey key, SortKey order, UserFunction function, String name) {
+    return of(rows, key, order, ALL, function, Partitioning.HASH, name, function.site());
   }
 
   private static Shuffle of(

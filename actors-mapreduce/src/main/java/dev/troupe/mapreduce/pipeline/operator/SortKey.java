@@ -65,7 +65,7 @@ public record SortKey(List<Part> parts) implements Serializable {
   }
 
   /** Appends a row's bytes. */
-  BiConsumer<Object, ByteSink> writer() {
+  public BiConsumer<Object, ByteSink> writer() {
     return parts.stream().map(Part::writer).reduce(BiConsumer::andThen).orElse((row, out) -> {});
   }
 }

@@ -11,6 +11,11 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public interface Task {
 
+  /** The bytes that a task may fill with broadcast tables, or with one group's lists. */
+  static long quarterOfHeap(Parameters parameters) {
+    return (parameters.get("job.heap-megabytes", 256) << 20) / 4;
+  }
+
   /** Sends a pair to the shuffle, or to the file that a later stage reads. */
   void emit(ShuffleKey key, byte[] value);
 

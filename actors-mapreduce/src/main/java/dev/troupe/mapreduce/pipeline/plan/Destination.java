@@ -16,14 +16,14 @@ import org.apache.pekko.annotation.InternalApi;
 public sealed interface Destination extends Serializable {
 
   /** The pipeline's result; throws the user's mistake if such rows cannot be written so. */
-  static Destination of(OutputKind kind, List<String> foldersBy, RowType rows, Site site) {
+  static Result of(OutputKind kind, List<String> foldersBy, RowType rows, Site site) {
     if (!rows.checked(site, "the result's rows").arguments().isEmpty()) {
       throw site.mistake("the result's rows cannot be the generic " + rows + "; use a record");
     }
     if (kind != OutputKind.TEXT && kind != OutputKind.PAIRS) {
       rows.checkTable(site);
     }
-    return new Result(kind, foldersBy, rows, site);
+    return new Result(kind, foldersBy, rows, site, null);
   }
 
   /** Takes the rows of one task. */
@@ -37,10 +37,20 @@ public sealed interface Destination extends Serializable {
   /** A line for {@code --explain}. */
   String describe();
 
-  /** The pipeline's result. */
+  /**
+   * A result of the pipeline.
+   *
+   * @param name of its folder within the output; null if it is the whole output
+   */
   @InternalApi
-  record Result(OutputKind kind, List<String> foldersBy, RowType rows, Site site)
+  record Result(OutputKind kind, List<String> foldersBy, RowType rows, Site site, String name)
       implements Destination {
+
+    /** The same as one of several. */
+    public Result named(String folder) {
+      return new Result(kind, foldersBy, rows, site, folder);
+    }
+
     @Override
     public Sink open(Task task) {
       return task::write;
@@ -48,7 +58,7 @@ public sealed interface Destination extends Serializable {
 
     @Override
     public String describe() {
-      return "write " + rows + " as " + kind;
+      return "write " + rows + " as " + kind + (name == null ? "" : " to " + name);
     }
   }
 

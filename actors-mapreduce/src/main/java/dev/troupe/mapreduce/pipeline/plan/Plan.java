@@ -2,8 +2,10 @@ package dev.troupe.mapreduce.pipeline.plan;
 
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.pipeline.type.FunctionStream;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.filter.RowFilter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,13 +18,27 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The stages of a pipeline, in the order in which they run. The last one writes the result. */
+/** The stages of a pipeline, in the order in which they run. The last one writes a result. */
 @InternalApi
 public record Plan(String name, List<Stage> stages) implements Serializable {
 
-  /** The pipeline's result. */
-  public Destination.Result result() {
-    return (Destination.Result) stages.get(stages.size() - 1).end();
+  /** The pipeline's results. */
+  public List<Destination.Result> results() {
+    return stages.stream()
+        .map(Stage::end)
+        .filter(Destination.Result.class::isInstance)
+        .map(Destination.Result.class::cast)
+        .toList();
+  }
+
+  /** Whether each result has a folder of its own within the output. */
+  public boolean namesResults() {
+    return results().get(0).name() != null;
+  }
+
+  /** The stage that a job with these parameters runs. */
+  public Stage stage(Parameters ofJob) {
+    return stages.get((int) ofJob.get(PipelineStage.NUMBER, 0) - 1);
   }
 
   /** The inputs that it reads, once for each type. */

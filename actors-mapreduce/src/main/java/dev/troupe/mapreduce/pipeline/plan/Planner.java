@@ -44,18 +44,18 @@ public final class Planner {
     }
   }
 
+  /** A table that the pipeline writes. */
+  @InternalApi
+  public record Goal(Node table, Destination.Result result) {}
+
   private Planner() {}
 
   /** Throws an {@link InvalidJobException} if the pipeline leaves out one of so many inputs. */
-  public static Plan plan(String name, Node result, Destination destination, int inputs) {
+  public static Plan plan(String name, List<Goal> goals, int inputs) {
     Planner planner = new Planner();
-    planner.count(result, Collections.newSetFromMap(new IdentityHashMap<>()));
-    List<Branch> branches = planner.branches(result);
-    if (branches.size() == 1 && branches.get(0).origin == null) {
-      planner.close(branches.get(0), destination);
-    } else {
-      planner.add(planner.feeds(branches, result.type(), destination), null, null);
-    }
+    Set<Node> broadcastTables = Collections.newSetFromMap(new IdentityHashMap<>());
+    goals.forEach(goal -> planner.count(goal.table, broadcastTables));
+    goals.forEach(planner::write);
     Plan plan = new Plan(name, List.copyOf(planner.stages));
     Set<Integer> read =
         plan.sources().stream().map(Node.Source::position).collect(Collectors.toSet());
@@ -67,6 +67,15 @@ public final class Planner {
       }
     }
     return plan;
+  }
+
+  private void write(Goal goal) {
+    List<Branch> branches = branches(goal.table);
+    if (branches.size() == 1 && branches.get(0).origin == null) {
+      close(branches.get(0), goal.result);
+    } else {
+      add(feeds(branches, goal.table.type(), goal.result), null, null);
+    }
   }
 
   /** Counts the ways in which each shuffle's rows are used. */

@@ -17,7 +17,7 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param number counted from 1
  * @param feeds the job's inputs
- * @param shuffle null in a stage that only maps, which is the last one
+ * @param shuffle null in a stage that only maps, which writes a result
  * @param after takes the shuffle's rows; null without one
  */
 @InternalApi

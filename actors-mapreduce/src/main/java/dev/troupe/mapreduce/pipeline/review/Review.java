@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.pipeline.review;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.pipeline.Output;
 import dev.troupe.mapreduce.pipeline.join.JoinSpec;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
-import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
@@ -56,8 +56,8 @@ public final class Review {
             && type.getPackageName().equals("java.util.concurrent.atomic"));
   }
 
-  /** The caller has made a table's node, or a destination, of these nodes. */
-  public void made(Object value, List<Node> from) {
+  /** The caller has made a table's node or an output of these nodes or outputs. */
+  public void made(Object value, List<?> from) {
     from.forEach(this::used);
     unused.add(new Unused(value, Site.ofCaller()));
   }
@@ -73,12 +73,12 @@ public final class Review {
   }
 
   /** {@code define} has returned this; throws the user's mistake if it has dropped a result. */
-  public void returned(Destination result) {
+  public void returned(Output result) {
     used(result);
     for (Unused one : unused) {
       String text =
-          one.value instanceof Destination
-              ? "nothing is written here, since a pipeline has only the one output that define returns; write the other in a pipeline of its own"
+          one.value instanceof Output
+              ? "nothing is written here, since a pipeline has only the one output that define returns; return several with Output.all"
               : "this table does not reach the output; each method returns a new table, and changes none";
       if (isDiscarded(one.site)) {
         throw one.site.mistake(text);
@@ -105,7 +105,8 @@ public final class Review {
     settings.check(define, tasks.code(), warnings::add);
     staticFields.check(tasks.code(), warnings::add);
     boolean needsMicroseconds =
-        writesMicroseconds(plan.result(), parameters) && !tasks.truncatesTimes();
+        plan.results().stream().anyMatch(result -> writesMicroseconds(result, parameters))
+            && !tasks.truncatesTimes();
     if (needsMicroseconds) {
       tasks
           .nanoseconds()

@@ -10,11 +10,13 @@ import dev.troupe.mapreduce.commit.TableCommitter;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Node;
+import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.LocalRunner;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TemporaryFolder;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
@@ -56,28 +59,45 @@ public final class ListRun {
   private static final ThreadLocal<ListRun> CURRENT = new ThreadLocal<>();
 
   private final List<List<?>> inputs;
-  private final Destination.Result end;
   private final Parameters parameters;
-  private final UnaryOperator<Object> copy;
-  private final List<Object> result = new ArrayList<>();
+
+  /** By the numbers of the stages that write them. */
+  private final Map<Long, Written> results = new TreeMap<>();
+
   private final List<Object> ofAttempt = new ArrayList<>();
 
-  /** Null unless the module that writes the output is missing. */
-  private final OutputColumns unwritten;
+  /** Null in a stage that writes no result. */
+  private Written current;
+
+  /**
+   * A result, and its rows so far.
+   *
+   * @param unwritten null unless the module that writes it is missing
+   */
+  private record Written(
+      Destination.Result end,
+      UnaryOperator<Object> copy,
+      OutputColumns unwritten,
+      List<Object> rows) {}
 
   private ListRun(ReviewedPlan reviewed, List<List<?>> inputs, Parameters parameters) {
     this.inputs = List.copyOf(inputs.stream().<List<?>>map(ArrayList::new).toList());
     this.parameters = parameters;
-    end = reviewed.plan().result();
-    copy = copier(end.rows());
-    JobSpec writer = StageJob.writer(reviewed.plan(), parameters);
-    unwritten =
-        canWrite(writer) ? null : new OutputColumns(writer, Nothing.class, end.rows().raw());
+    for (Stage stage : reviewed.plan().stages()) {
+      if (stage.end() instanceof Destination.Result end) {
+        JobSpec writer = StageJob.writer(end, parameters);
+        OutputColumns unwritten =
+            canWrite(writer) ? null : new OutputColumns(writer, Nothing.class, end.rows().raw());
+        results.put(
+            (long) stage.number(),
+            new Written(end, copier(end.rows()), unwritten, new ArrayList<>()));
+      }
+    }
     reviewed.plan().sources().forEach(this::check);
   }
 
-  /** The rows of the result, in the order of its files. */
-  public static List<Object> run(
+  /** The rows of each result, in the order of its files. One without a name has the empty one. */
+  public static Map<String, List<Object>> run(
       ReviewedPlan reviewed,
       List<List<?>> inputs,
       Parameters parameters,
@@ -91,7 +111,7 @@ public final class ListRun {
         JobLoader loader = JobLoader.of(classes).warningsTo(warnings)) {
       String output = folder.path().resolve("output").toString();
       LocalRunner.toEnd(chain, run.files(folder.path()), output, run.ofStages(), loader);
-      return Collections.unmodifiableList(run.result);
+      return run.rows();
     } catch (TaskFailure e) {
       throw unchecked(e);
     } catch (IOException e) {
@@ -102,6 +122,16 @@ public final class ListRun {
     } finally {
       CURRENT.set(outer);
     }
+  }
+
+  private Map<String, List<Object>> rows() {
+    Map<String, List<Object>> rows = new TreeMap<>();
+    for (Written result : results.values()) {
+      rows.put(
+          Objects.requireNonNullElse(result.end.name(), ""),
+          Collections.unmodifiableList(result.rows));
+    }
+    return Collections.unmodifiableMap(rows);
   }
 
   /** A test expects the exception that its function has thrown. */
@@ -157,11 +187,15 @@ public final class ListRun {
     Map<String, String> all = new TreeMap<>(parameters.asMap());
     all.keySet().removeIf(name -> name.startsWith("input.") || name.startsWith("csv."));
     all.put(PARAMETER, "true");
-    if (unwritten != null) {
-      all.put(OutputKinds.KIND, "json-lines");
-      all.remove("output.compression");
-    }
     return all;
+  }
+
+  /** Lets a stage write JSON in place of a format whose module is missing. */
+  void replaceMissingFormat(long stage, Map<String, String> ofStage) {
+    if (results.containsKey(stage) && results.get(stage).unwritten != null) {
+      ofStage.put(OutputKinds.KIND, "json-lines");
+      ofStage.remove("output.compression");
+    }
   }
 
   /** The run that a stage with these parameters belongs to; null if it works on files. */
@@ -176,13 +210,15 @@ public final class ListRun {
   }
 
   /** An attempt begins; one that has failed before it leaves no rows. */
-  void begin() {
+  void begin(Parameters ofStage) {
+    current = results.get(ofStage.get(PipelineStage.NUMBER, 0));
     ofAttempt.clear();
   }
 
   /** Takes a row as it is now, since a file's writer has no later look at it either. */
   void written(Object row) {
     Object kept = ParquetValues.truncates(parameters) ? ParquetValues.truncated(row) : row;
+    OutputColumns unwritten = current.unwritten;
     if (unwritten != null) {
       Object[] values = unwritten.row(Nothing.NOTHING, kept);
       boolean nanos = TableParameters.writesNanos(parameters);
@@ -191,14 +227,16 @@ public final class ListRun {
           ParquetValues.check(values[i], unwritten.columns().get(i), nanos);
         }
       } catch (BadValue e) {
-        throw end.site().mistake("the output cannot be written: " + e.getMessage(), e);
+        throw current.end.site().mistake("the output cannot be written: " + e.getMessage(), e);
       }
     }
-    ofAttempt.add(copy.apply(kept));
+    ofAttempt.add(current.copy.apply(kept));
   }
 
   void commit() {
-    result.addAll(ofAttempt);
+    if (current != null) {
+      current.rows.addAll(ofAttempt);
+    }
   }
 
   private static UnaryOperator<Object> copier(RowType type) {

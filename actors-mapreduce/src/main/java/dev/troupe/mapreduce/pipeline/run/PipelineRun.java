@@ -3,10 +3,12 @@ package dev.troupe.mapreduce.pipeline.run;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.commit.RereadInputs;
 import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
+import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Flow;
 import dev.troupe.mapreduce.pipeline.plan.Node;
@@ -58,7 +60,9 @@ public final class PipelineRun {
     }
     Plan plan = reviewed.plan();
     byte[] bytes = plan.toBytes();
-    chain.willWrite(StageJob.writer(plan, chain.parameters()));
+    List<JobSpec> writers =
+        plan.results().stream().map(it -> StageJob.writer(it, chain.parameters())).toList();
+    chain.willWrite(writers.get(0)); // several make a new folder, whatever their kinds
     JobLoader classes = chain.backend().loader();
     List<String> warnings = new ArrayList<>(reviewed.warnings());
     warnings.forEach(classes::warnOnce); // they may explain a refusal of the input
@@ -102,6 +106,9 @@ public final class PipelineRun {
       count(
           stage, last, Duration.ofMillis(Math.max(here, job.endedMillis() - job.acceptedMillis())));
       deleteUnneeded(stage);
+      if (stage.end() instanceof Destination.Result result && result.name() != null) {
+        chain.keepAs(result.name(), last);
+      }
     }
     return chain.summarized(last, plan.name(), summary);
   }
@@ -109,6 +116,10 @@ public final class PipelineRun {
   private Steps.Step run(Stage stage, String path, boolean single) throws InterruptedException {
     StageJob job = new StageJob(plan, stage, path, done, single);
     Map<String, String> parameters = job.inherited(chain.parameters(), chain.backend().output());
+    ListRun lists = ListRun.of(chain.parameters());
+    if (lists != null) {
+      lists.replaceMissingFormat(stage.number(), parameters);
+    }
     List<String> inputs = inputs(stage);
     for (int i = 0; i < inputs.size(); i++) {
       if (stagesThatRead(inputs.get(i)) > 1) {
@@ -189,7 +200,7 @@ public final class PipelineRun {
 
   /** A task runs one flow, and holds all its broadcast tables. */
   private void checkBroadcasts(Stage stage) {
-    long limit = StageJob.broadcastLimit(chain.parameters());
+    long limit = Task.quarterOfHeap(chain.parameters());
     for (Flow flow : stage.flows()) {
       long memory = 0;
       for (BroadcastJoin join : flow.broadcasts().toList()) {

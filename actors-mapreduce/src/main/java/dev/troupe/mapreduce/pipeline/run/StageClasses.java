@@ -17,7 +17,6 @@ import dev.troupe.mapreduce.task.type.TypeArguments;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -47,15 +46,16 @@ public final class StageClasses {
     return job.parameters().containsKey(StageJob.FEED) && job.input() != InputKind.PAIRS;
   }
 
-  /** The line of {@code write}, for a task of the last stage: folders are written at its end. */
+  /** The line of {@code write}, for a task that writes a result: folders are written at its end. */
   public static Optional<Site> siteOfOutput(JobSpec job) {
     if (!job.parameters().containsKey(StageJob.OUTPUT_ROW)) {
       return Optional.empty();
     }
     try {
-      Path plan = SideFiles.find(new Parameters(job.parameters()), StageJob.PLAN_FILE);
+      Parameters parameters = new Parameters(job.parameters());
+      byte[] plan = Files.readAllBytes(SideFiles.find(parameters, StageJob.PLAN_FILE));
       ClassLoader loader = Thread.currentThread().getContextClassLoader();
-      return Optional.of(Plan.of(Files.readAllBytes(plan), loader, same -> same).result().site());
+      return Optional.of(Plan.of(plan, loader, same -> same).stage(parameters).end().site());
     } catch (IOException | RuntimeException mustNotHideTheFault) {
       return Optional.empty();
     }

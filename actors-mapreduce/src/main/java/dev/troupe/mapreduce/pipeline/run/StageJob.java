@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
 import dev.troupe.mapreduce.pipeline.join.BucketJoin;
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
+import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
@@ -76,16 +77,11 @@ public record StageJob(
     return BROADCAST_FILE + stage;
   }
 
-  static long broadcastLimit(Parameters parameters) {
-    return (parameters.get("job.heap-megabytes", 256) << 20) / 4;
-  }
-
   /**
-   * Describes how the last stage writes. So a wrong parameter or column is found now, and not after
+   * Describes how a result is written. So a wrong parameter or column is found now, and not after
    * all other stages have run.
    */
-  static JobSpec writer(Plan plan, Parameters parameters) {
-    Destination.Result result = plan.result();
+  static JobSpec writer(Destination.Result result, Parameters parameters) {
     long reducers = parameters.get(REDUCERS, 1);
     if (reducers < 1 || reducers > MOST_REDUCERS) {
       throw new InvalidJobException(
@@ -96,6 +92,11 @@ public record StageJob(
       JobSpec spec =
           JobBuilder.describe(writer, List.of("/in"), "/out", parameters.asMap(), Optional.empty());
       Inputs.check(spec);
+      if (result.name() != null && TableWrite.isAskedBy(spec)) {
+        throw new InvalidJobException(
+            "several outputs are written in one step, which only a new folder allows, so they take no --mode and no Delta Lake; bring one into a table afterwards, as with mr convert --mode append OUTPUT/%s TABLE"
+                .formatted(result.name()));
+      }
       var unused = PurityCheck.isWaived(parameters);
       return TableWrite.withColumns(
           spec,
@@ -119,7 +120,7 @@ public record StageJob(
     all.put(PipelineStage.OUTPUT, output);
     long buckets = BUCKETS_PER_REDUCER * given.get(REDUCERS, USUAL_REDUCERS);
     all.put(BucketJoin.BUCKETS, String.valueOf(Math.min(MOST_BUCKETS, buckets)));
-    all.put(BroadcastJoin.LIMIT, String.valueOf(broadcastLimit(given)));
+    all.put(BroadcastJoin.LIMIT, String.valueOf(Task.quarterOfHeap(given)));
     if (!(stage.end() instanceof Destination.Result)) {
       all.keySet().removeIf(name -> name.startsWith("output."));
       all.put("output.compression", "none");

@@ -8,7 +8,6 @@ import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.task.FaultException;
-import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.input.Readers;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.type.Codecs;
@@ -34,7 +33,7 @@ record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsVal
         StageClasses.writesRowAsValue(context.parameters()),
         ListRun.of(context.parameters()));
     if (lists != null) {
-      lists.begin();
+      lists.begin(context.parameters());
     }
   }
 
@@ -57,7 +56,7 @@ record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsVal
               Files.readAllBytes(context.sideFile(StageJob.PLAN_FILE)),
               loader,
               function -> checks ? PurityCheck.around(function, loader) : function);
-      return plan.stages().get((int) parameters().get(PipelineStage.NUMBER, 0) - 1);
+      return plan.stage(parameters());
     } catch (IOException e) {
       throw FaultException.disk(e);
     }

@@ -47,6 +47,11 @@ public record RowType(Class<?> raw, List<RowType> arguments) implements Serializ
     return new RowType(Optional.class, List.of(this));
   }
 
+  /** A list of this type. */
+  public RowType list() {
+    return new RowType(List.class, List.of(this));
+  }
+
   /** Whether it is an {@code Optional}. */
   public boolean isOptional() {
     return raw == Optional.class;

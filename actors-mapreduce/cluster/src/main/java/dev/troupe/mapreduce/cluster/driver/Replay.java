@@ -150,13 +150,23 @@ final class Replay implements ChainRun.Backend {
 
   @Override
   public void commit(String result) {
+    announceCommit(result);
+    table.commit(result);
+  }
+
+  @Override
+  public void commit(String last, Map<String, String> named) {
+    announceCommit(last);
+    table.commit(named);
+  }
+
+  private void announceCommit(String result) {
     if (step < order.steps()) {
       throw new InvalidJobException(ChainJob.notRepeatable("ends before step " + (step + 1)));
     } else if (!order.commits() && !await(files.exists(result))) {
       throw new InvalidJobException(ChainJob.notRepeatable("returns a step that it had deleted"));
     }
     ask(DriverCall.of(Kind.COMMIT, ChainJob.stepNumber(result)));
-    table.commit(result);
   }
 
   @Override
