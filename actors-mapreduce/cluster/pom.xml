@@ -32,4 +32,18 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- JVMs for a next job rehearse for seconds, and most tests have no next job. -->
+            <troupe.mapreduce.task.keep-warm>0</troupe.mapreduce.task.keep-warm>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

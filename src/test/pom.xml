@@ -14,6 +14,8 @@
 
   <properties>
     <test.limit-seconds>2400</test.limit-seconds>
+    <!-- JVMs for a next job rehearse for seconds, and most tests have no next job. -->
+    <test.keep-warm>false</test.keep-warm>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -89,6 +91,15 @@
     </testResources>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <test.one-class-loader>true</test.one-class-loader>
+            <test.keep-warm>${test.keep-warm}</test.keep-warm>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <!-- scripts/trials/on-machines reads it, and then needs no build of its own. -->
@@ -115,6 +126,7 @@
       <id>soak</id>
       <properties>
         <test.limit-seconds>0</test.limit-seconds>
+        <test.keep-warm>true</test.keep-warm>
       </properties>
       <build>
         <plugins>

@@ -156,6 +156,7 @@ public final class Trio implements AutoCloseable {
             .classPath(classPath)
             .jvmArgs(javaOptions)
             .jvmArgs(QuickStart.hugePages())
+            .jvmArgs(QuickStart.noWarmJvms())
             .jvmArgs(heapAndCollector)
             .jvmArgs("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData")
             .jvmArgs(

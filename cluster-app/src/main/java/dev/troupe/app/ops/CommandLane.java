@@ -32,8 +32,14 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
           "pekko.actor.serialization-bindings",
           "pekko.library-extensions");
 
+  /**
+   * The library of settings keeps the defaults of one class loader at a time. So tests that run
+   * commands and nodes in one JVM ask for the nodes' loader, or each would parse them anew.
+   */
   private static final ClassLoader LOADER =
-      new WithoutManifests(CommandLane.class.getClassLoader());
+      Boolean.getBoolean("test.one-class-loader")
+          ? CommandLane.class.getClassLoader()
+          : new WithoutManifests(CommandLane.class.getClassLoader());
 
   /**
    * Shortens the start of a process that will {@link #open} one and log nothing. Call it first of
