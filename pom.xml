@@ -91,6 +91,7 @@
     <avro.version>1.12.2</avro.version>              <!-- Avro as a job's input -->
     <aircompressor.version>2.0.3</aircompressor.version> <!-- Snappy and LZ4 in both; the last line for Java 17 -->
     <brotli.version>0.1.2</brotli.version>           <!-- Brotli in Parquet: Google's decoder in plain Java -->
+    <roaring.version>1.8.0</roaring.version>         <!-- the bitmaps in Delta Lake's deletion vectors -->
     <arrow.version>18.3.0</arrow.version>            <!-- only its schema's messages, which pyarrow and polars note in Parquet -->
     <commons-compress.version>1.28.0</commons-compress.version> <!-- gzip, bzip2 and dependent lz4 blocks in a job's files -->
     <commons-io.version>2.22.0</commons-io.version>  <!-- needed by it; in tests a real user of java.nio.file -->
@@ -516,6 +517,11 @@
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.roaringbitmap</groupId>
+        <artifactId>RoaringBitmap</artifactId>
+        <version>${roaring.version}</version>
       </dependency>
       <dependency>
         <groupId>org.brotli</groupId>

@@ -22,6 +22,10 @@
       <artifactId>actors-mapreduce-formats</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.roaringbitmap</groupId>
+      <artifactId>RoaringBitmap</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-mapreduce-cluster</artifactId>
       <scope>test</scope>

@@ -1,9 +1,9 @@
 """The parts that `run` describes."""
-import datetime as dt, decimal, glob, json, os, sys, tempfile, threading, time
+import datetime as dt, decimal, functools, glob, json, os, sys, tempfile, threading, time
 from concurrent.futures import ThreadPoolExecutor
 import polars, pyarrow as pa
 from deltalake import DeltaTable, write_deltalake
-import filters, limits, month, others, peers
+import changed, filters, limits, month, others, peers, public
 from peers import Spark, convert, opened, put, refused, rows, rows_of_job, same, storage, troupe, write
 
 TOWNS = ['Köln', 'a b+c', '50%/x=y:z', None]
@@ -83,11 +83,9 @@ def spark():
             peer.sql(f'ALTER TABLE {table} ALTER COLUMN n TYPE bigint' if form == 'json'
                      else f'DELETE FROM {table} WHERE id < 9')
             compare('v2-' + form, '*.checkpoint.*-*.' + form)
-        create('vectors', "'delta.enableDeletionVectors' = true")
-        create('mapped', "'delta.columnMapping.mode' = 'name'")
-    for name, feature in ('vectors', 'deletionVectors'), ('mapped', 'columnMapping'):
-        troupe('gfs', 'put', '-r', name, '/lake/' + name)
-        refused(feature, 'mr', 'convert', '/lake/' + name, '/nothing')
+        peer.sql(f"CREATE TABLE {peer.table('variants')} USING delta AS SELECT parse_json('1') v")
+    troupe('gfs', 'put', '-r', 'variants', '/lake/variants')
+    refused('variantType', 'mr', 'convert', '/lake/variants', '/nothing')
 
 
 def ours():
@@ -192,11 +190,13 @@ def seconds(work):
 
 
 PARTS = {'deltalake': deltalake, 'spark': spark, 'ours': ours, 'race': race, 'open': open_,
-         'filters': filters.run, 'month': month.run, 'others': others.run,
+         'changed': changed.run, 'filters': filters.run, 'month': month.run, 'others': others.run,
          'limits': limits.at_limits, 'large': limits.large, 'full': limits.full_disk}
 chosen = sys.argv[1:] or list(PARTS)
+for folder in filter(os.path.isdir, set(chosen) - set(PARTS)):
+    PARTS[folder] = functools.partial(public.run, os.path.abspath(folder))
 if set(chosen) - set(PARTS):
-    sys.exit('the parts are ' + ', '.join(PARTS))
+    sys.exit('the parts are ' + ', '.join(PARTS) + ', or a folder')
 with tempfile.TemporaryDirectory() as work:
     os.chdir(work)
     try:

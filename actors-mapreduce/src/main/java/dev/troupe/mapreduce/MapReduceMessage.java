@@ -123,7 +123,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param slots how many attempts it runs at once; 0 while its disk has no room
    * @param attempts all that run, or that no coordinator has settled yet, of jobs in the format of
    *     fd3f04f6
-   * @param format the newest that it knows: {@link JobFormat#PIPELINES}, or 0 from fd3f04f6
+   * @param format the newest that it knows: {@link JobFormat#TABLES}, or 0 from fd3f04f6
    * @param current the same of jobs in the current format. They stand apart, where a coordinator of
    *     fd3f04f6 does not see them
    * @param busy how many slots are taken, also by attempts that are being stopped

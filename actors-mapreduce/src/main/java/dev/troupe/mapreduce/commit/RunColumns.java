@@ -35,7 +35,7 @@ public final class RunColumns {
     } else if (model.isEmpty()) {
       return completedStage(Optional.empty());
     }
-    return LoggedInput.of(LogSource.of(files), write.inputs(), write.parameters())
+    return LoggedInput.listed(LogSource.of(files), write.inputs(), write.parameters())
         .thenCompose(input -> converted(files, write.writer().get(), input, model.get()));
   }
 

@@ -47,6 +47,9 @@ public record Setup(
   }
 
   int leastWorkerFormat() {
+    if (JobFormat.needsTables(spec)) {
+      return JobFormat.TABLES;
+    }
     return JobFormat.needsNewest(spec) ? JobFormat.PIPELINES : format;
   }
 }

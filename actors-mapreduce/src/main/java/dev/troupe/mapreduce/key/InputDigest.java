@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.table.FolderColumns;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -123,14 +124,30 @@ public final class InputDigest {
   /** The input's files, as one element. The run itself says what is wrong with an input. */
   private static CompletionStage<List<List<FileTree.Entry>>> listed(
       JobFiles files, String input, Map<String, String> parameters) {
-    return LoggedInput.of(LogSource.of(files), List.of(input), parameters)
-        .thenApply(found -> List.of(found.listing().files()))
+    return LoggedInput.listed(LogSource.of(files), List.of(input), parameters)
+        .thenApply(found -> List.of(withVectors(found)))
         .exceptionallyCompose(
             failure ->
                 JobFilesException.isLasting(failure)
                         || failure.getCause() instanceof InvalidJobException
                     ? completedStage(List.of(List.<FileTree.Entry>of()))
                     : CompletableFuture.failedStage(failure));
+  }
+
+  /**
+   * A deletion vector changes the content, so it counts as one more file, with itself as the id.
+   */
+  private static List<FileTree.Entry> withVectors(LoggedInput input) {
+    List<FileTree.Entry> all = new ArrayList<>(input.listing().files());
+    input
+        .logged()
+        .forEach(
+            (path, file) ->
+                file.deleted()
+                    .map(it -> List.of(it.file(), it.offset(), it.rows(), it.bitmap()).hashCode())
+                    .ifPresent(
+                        id -> all.add(new FileTree.Entry(path, FileTree.Kind.RECORDS, 0, 0, id))));
+    return all;
   }
 
   private static CompletionStage<Long> checksum(JobFiles files, FileTree.Entry file) {

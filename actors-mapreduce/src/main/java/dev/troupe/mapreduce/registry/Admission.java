@@ -21,6 +21,7 @@ import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.GivenInputs;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
@@ -214,11 +215,14 @@ public final class Admission {
     if (!plan.refusal().isEmpty()) {
       return new Refuse(false, plan.refusal());
     }
-    if (PipelineStage.is(plan.spec()) && workers.allLackPipelines()) {
+    if (PipelineStage.is(plan.spec()) && workers.allLack(JobFormat.PIPELINES)) {
       return new Refuse(false, VersionMark.PIPELINES_NEED_UPGRADE);
     }
-    if (LoggedFiles.areIn(plan.spec()) && workers.allLackPipelines()) {
+    if (LoggedFiles.areIn(plan.spec()) && workers.allLack(JobFormat.PIPELINES)) {
       return new Refuse(false, "Delta Lake needs a newer version of Troupe on the workers");
+    }
+    if (JobFormat.needsTables(plan.spec()) && workers.allLack(JobFormat.TABLES)) {
+      return new Refuse(false, JobFormat.TABLES_NEED_UPGRADE);
     }
     String output = plan.spec().outputFolder();
     if (state.underWay().anyMatch(other -> isInTheWay(other.spec(), plan.spec()))) {

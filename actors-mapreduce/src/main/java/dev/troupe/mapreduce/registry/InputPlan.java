@@ -71,11 +71,11 @@ record InputPlan(LoggedInput input, List<List<Split>> tasks, boolean packed) {
         // Named after its content, as a job may be planned twice.
         String name = ".logged-" + i + "-" + UUID.nameUUIDFromBytes(bytes);
         parameters.put(SideFiles.PREFIX + name, folder + "/" + name);
-        parameters.put(
-            spec.mapper().equals(MapperInputs.SEVERAL)
-                ? MapperInputs.parameter(i, LoggedFiles.PARAMETER)
-                : LoggedFiles.PARAMETER,
-            name);
+        String prefix =
+            spec.mapper().equals(MapperInputs.SEVERAL) ? MapperInputs.parameter(i, "") : "";
+        parameters.put(prefix + LoggedFiles.PARAMETER, name);
+        LoggedFiles.parameters(inputs.get(i).input().logged())
+            .forEach((own, value) -> parameters.put(prefix + own, value));
         written = written.thenCompose(before -> files.write(folder + "/" + name, bytes));
       }
     }

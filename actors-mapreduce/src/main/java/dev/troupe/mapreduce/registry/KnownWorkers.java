@@ -73,10 +73,10 @@ public final class KnownWorkers {
     return reports().stream().anyMatch(report -> report.format() < JobFormat.PIPELINES);
   }
 
-  /** Whether there are workers, but none of them can run a pipeline. */
-  boolean allLackPipelines() {
+  /** Whether there are workers, but none of them knows this {@link JobFormat}. */
+  boolean allLack(int format) {
     List<WorkerReport> all = reports();
-    return !all.isEmpty() && all.stream().allMatch(one -> one.format() < JobFormat.PIPELINES);
+    return !all.isEmpty() && all.stream().allMatch(one -> one.format() < format);
   }
 
   /** Whether the registry is too new to have heard any. A job's format depends on what they say. */

@@ -31,6 +31,7 @@ import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.rows.RowReader;
 import dev.troupe.mapreduce.task.sort.SortSettings;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.OutputColumns;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.Codec;
@@ -320,7 +321,13 @@ public final class JobClasses {
       String path = piece.split().path();
       Optional<LoggedFile> logged = LoggedFiles.find(parameters, path);
       return RowReader.of(
-          rowType(), TableInput.open(map, piece, bad), path, logged, parameters, bad);
+          rowType(),
+          TableInput.open(
+              map, piece, logged.map(LoggedFile::mapping).orElse(ColumnMapping.NONE), bad),
+          path,
+          logged,
+          parameters,
+          bad);
     }
     if (InputKinds.of(task) == InputKind.READER) {
       InputReader<?, ?> own = make(readerName(), InputReader.class);

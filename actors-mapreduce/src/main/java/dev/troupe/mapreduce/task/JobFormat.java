@@ -22,6 +22,20 @@ public final class JobFormat {
    */
   public static final int PIPELINES = 4;
 
+  /**
+   * A worker reports it if it knows deletion vectors and column mapping, which c132f717 does not.
+   */
+  public static final int TABLES = 5;
+
+  /**
+   * Ends the name of a parameter by which a job, or one of its inputs, asks for {@link #TABLES}.
+   */
+  public static final String NEEDS_TABLES = "job.needs-newer-tables";
+
+  /** Why such a job is refused. */
+  public static final String TABLES_NEED_UPGRADE =
+      "this work on a table needs a newer version of Troupe on the workers: finish the upgrade, and run it again";
+
   /** The parameter by which a job says that only workers of that format may run it. */
   public static final String NEEDS = "job.needs-format";
 
@@ -30,6 +44,11 @@ public final class JobFormat {
       "this job needs a newer version of Troupe on the masters' node; submit it again after the upgrade";
 
   private JobFormat() {}
+
+  /** Whether only workers that report {@link #TABLES} may run the planned job. */
+  public static boolean needsTables(JobSpec job) {
+    return job.parameters().keySet().stream().anyMatch(name -> name.endsWith(NEEDS_TABLES));
+  }
 
   /** Whether the planned job needs the format {@link #PIPELINES}: 60466c04 would run it wrongly. */
   public static boolean needsNewest(JobSpec job) {

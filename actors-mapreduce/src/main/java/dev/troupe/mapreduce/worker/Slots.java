@@ -369,7 +369,7 @@ public final class Slots {
                   setup.rack(),
                   room.isEnough() ? setup.slots() : 0,
                   unsettled(false),
-                  JobFormat.PIPELINES,
+                  JobFormat.TABLES,
                   unsettled(true),
                   busy(),
                   declined,

@@ -66,7 +66,8 @@ final class Checkpoint {
               Column.of("modificationTime", LONG),
               Column.of("dataChange", BOOLEAN),
               Column.of("stats", STRING),
-              map("tags")),
+              map("tags"),
+              vector()),
           record(
               "remove",
               Column.of("path", STRING),
@@ -74,12 +75,23 @@ final class Checkpoint {
               Column.of("dataChange", BOOLEAN),
               Column.of("extendedFileMetadata", BOOLEAN),
               map("partitionValues"),
-              Column.of("size", LONG)));
+              Column.of("size", LONG),
+              vector()));
 
   private Checkpoint() {}
 
   private static Column record(String name, Column... fields) {
     return Column.of(name, Column.Kind.RECORD, List.of(fields));
+  }
+
+  private static Column vector() {
+    return record(
+        DeletionVectors.FIELD,
+        Column.of("storageType", STRING),
+        Column.of("pathOrInlineDv", STRING),
+        Column.of("offset", INT),
+        Column.of("sizeInBytes", INT),
+        Column.of("cardinality", LONG));
   }
 
   private static Column list(String name) {
@@ -115,7 +127,6 @@ final class Checkpoint {
                     file ->
                         file.has("deletionTimestamp")
                             && file.number("deletionTimestamp") >= expired)
-                .filter(file -> !file.has("deletionVector"))
                 .toList());
     String folder = table.table + "/" + LogSegment.FOLDER + "/";
     long size = actions.stream().mapToLong(Collection::size).sum();

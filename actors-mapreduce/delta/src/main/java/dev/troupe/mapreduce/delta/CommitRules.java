@@ -10,9 +10,11 @@ import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.Unconfirmed;
 import dev.troupe.mapreduce.commit.WriteMode;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.logged.Partitions;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.Constraints;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.FolderColumns;
@@ -55,7 +57,8 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     CommitRules rules = new CommitRules(table, write);
     return rules
         .copiedVersion()
-        .filter(version -> version < table.version())
+        // The files of a table with a mapping must have its present ids.
+        .filter(version -> version < table.version() && table.mapping().isNone())
         .map(
             version ->
                 log.snapshot(listing.segment(OptionalLong.of(version)), false)
@@ -70,6 +73,10 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     }
     Map<String, String> kept = new HashMap<>(write.keptFolders(table.shape().partitionedBy()));
     kept.putAll(SchemaRules.constraints(keptSchema()).toParameters());
+    if (!table.mapping().isNone()) {
+      kept.put(ColumnMapping.OF_OUTPUT, PlainText.json(table.mapping().toPlain()));
+      kept.put(JobFormat.NEEDS_TABLES, "true");
+    }
     if (keepsRows() && table.files().stream().anyMatch(this::hasIsoFolder)) {
       kept.put(FolderColumns.ISO_TIMES, "true");
     }
@@ -142,6 +149,13 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     Action schema = table.exists() ? SchemaRules.merged(keptSchema(), own, !keepsRows()) : own;
     Schema.clash(schema)
         .or(() -> table.exists() ? Features.lackedFor(table, schema) : Optional.empty())
+        .or(
+            () ->
+                Mappings.unmapped(schema)
+                    .filter(name -> !table.mapping().isNone())
+                    .map(
+                        "it has column mapping and no column %s; add that with ALTER TABLE in Spark first"
+                            ::formatted))
         .ifPresent(
             why -> {
               throw misfit(why);
@@ -202,7 +216,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
             file ->
                 lines.add(Action.of("remove", removal(file, millis).with("dataChange", !merges))));
     Statistics statistics =
-        new Statistics(after, table.exists() ? table.properties() : Action.of());
+        new Statistics(after, table.mapping(), table.exists() ? table.properties() : Action.of());
     parts
         .all()
         .forEach(
@@ -333,24 +347,29 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
         "createdTime", millis);
   }
 
-  private static Action removal(Action file, long millis) {
-    return Action.of(
-        "path",
-        file.text("path"),
-        "deletionTimestamp",
-        millis,
-        "extendedFileMetadata",
-        true,
-        "partitionValues",
-        file.object("partitionValues"),
-        "size",
-        file.number("size"));
+  static Action removal(Action file, long millis) {
+    Action removal =
+        Action.of(
+            "path",
+            file.text("path"),
+            "deletionTimestamp",
+            millis,
+            "extendedFileMetadata",
+            true,
+            "partitionValues",
+            file.object("partitionValues"),
+            "size",
+            file.number("size"));
+    return DeletionVectors.isIn(file)
+        ? removal.with(DeletionVectors.FIELD, file.fields().get(DeletionVectors.FIELD))
+        : removal;
   }
 
-  private static Action addition(Parts parts, Parts.Part part, Statistics statistics, long millis) {
+  private Action addition(Parts parts, Parts.Part part, Statistics statistics, long millis) {
     return Action.of(
         "path", FilePaths.encoded(part.path()),
-        "partitionValues", PartitionValues.texts(parts.shape().orElseThrow(), part.partition()),
+        "partitionValues",
+            PartitionValues.texts(parts.shape().orElseThrow(), table.mapping(), part.partition()),
         "size", part.size(),
         "modificationTime", millis,
         "stats", statistics.of(part.statistics()));

@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.key.EarlierRun;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.LoggedTable;
 import dev.troupe.mapreduce.task.logged.LogSource;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,14 +128,21 @@ public final class DeltaCommitter implements TableCommitter {
   @Override
   public CompletionStage<Optional<Map<String, Long>>> commit(
       JobFiles files, TableWrite write, String state, String staged) {
-    return Parts.in(LogSource.of(files), staged, write)
-        .thenCompose(parts -> new Transaction(files, write, state, staged, parts).commit());
+    LogFiles log = new LogFiles(LogSource.of(files), write.table());
+    return log.listIfThere()
+        .thenCompose(log::newest)
+        .thenCompose(
+            table ->
+                Parts.in(log.source(), staged, write, table.mapping())
+                    .thenCompose(
+                        parts ->
+                            new Transaction(files, write, state, staged, parts).commit(table)));
   }
 
   @Override
   public CompletionStage<Map<String, byte[]>> firstLog(
       LogSource source, TableWrite write, String staged) {
-    return Parts.in(source, staged, write)
+    return Parts.in(source, staged, write, ColumnMapping.NONE)
         .thenApply(
             parts ->
                 new CommitRules(Snapshot.none(write.table()), write)

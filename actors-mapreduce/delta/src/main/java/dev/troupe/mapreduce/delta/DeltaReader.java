@@ -3,13 +3,16 @@ package dev.troupe.mapreduce.delta;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.logged.DeletionVector;
 import dev.troupe.mapreduce.task.logged.LogReader;
 import dev.troupe.mapreduce.task.logged.LogReader.DataFile;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.TableShape;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
@@ -54,17 +57,30 @@ public final class DeltaReader implements LogReader {
                         .thenApply(table -> Optional.of(table.shape())));
   }
 
+  @Override
+  public CompletionStage<List<DeletionVector>> load(
+      LogSource source, List<DeletionVector> vectors) {
+    return DeletionVectors.load(source, vectors);
+  }
+
+  @Override
+  public LongPredicate rowsIn(DeletionVector vector) {
+    return DeletionVectors.rowsIn(vector);
+  }
+
   private static Version version(Snapshot snapshot, PartitionValues partitions) {
     return new Version(
         snapshot.version(),
         snapshot.shape(),
+        snapshot.mapping(),
         snapshot.files().stream()
             .map(
                 file ->
                     new DataFile(
                         FilePaths.resolved(snapshot.table, file.text("path")),
                         file.number("size"),
-                        partitions.of(file)))
+                        partitions.of(file),
+                        DeletionVectors.of(snapshot.table, file)))
             .toList());
   }
 }

@@ -13,10 +13,10 @@ final class Features {
 
   private static final int NEWEST_READER = 3;
 
-  /** Of column mapping only the mode {@code none}. */
   private static final Set<String> READ =
       Set.of(
           "columnMapping",
+          "deletionVectors",
           "timestampNtz",
           "typeWidening",
           "typeWidening-preview",
@@ -51,21 +51,12 @@ final class Features {
   static void checkReader(Snapshot table) {
     long version = table.protocol().number("minReaderVersion");
     Set<String> lacking = new TreeSet<>(table.protocol().texts("readerFeatures"));
-    boolean maps = version == 2 || lacking.contains("columnMapping");
+
     lacking.removeAll(READ);
     if (version > NEWEST_READER) {
       lacking.add("reader version " + version);
     }
-    if (maps
-        && !table
-            .properties()
-            .textOr("delta.columnMapping.mode", "none")
-            .equalsIgnoreCase("none")) {
-      lacking.add("columnMapping");
-    }
-    if (table.files().stream().anyMatch(file -> file.has("deletionVector"))) {
-      lacking.add("deletionVectors");
-    }
+
     String format = table.metadata().object("format").text("provider");
     if (!format.equalsIgnoreCase("parquet")) {
       lacking.add("files of " + format);

@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.Scalars;
@@ -40,6 +41,7 @@ final class PartitionValues {
 
   private final String table;
   private final List<Column> columns;
+  private final ColumnMapping mapping;
   private final Scalars scalars;
 
   /** The files of one partition share its map. */
@@ -47,6 +49,7 @@ final class PartitionValues {
 
   PartitionValues(Snapshot snapshot, Parameters parameters) {
     table = snapshot.table;
+    mapping = snapshot.mapping();
     columns = columnsOf(snapshot.shape());
     try {
       scalars =
@@ -65,11 +68,12 @@ final class PartitionValues {
   }
 
   /** A file's plain values as the log has them. */
-  static Map<String, String> texts(TableShape shape, Map<String, Object> values) {
+  static Map<String, String> texts(
+      TableShape shape, ColumnMapping mapping, Map<String, Object> values) {
     Map<String, String> texts = new LinkedHashMap<>();
     for (Column column : columnsOf(shape)) {
       Object value = values.get(column.name());
-      texts.put(column.name(), value == null ? null : text(value, column));
+      texts.put(mapping.stored(column.name()), value == null ? null : text(value, column));
     }
     return texts;
   }
@@ -103,7 +107,8 @@ final class PartitionValues {
         .forEach(
             (name, text) -> {
               for (Column column : columns) {
-                if (text != null && column.name().equalsIgnoreCase(name.toString())) {
+                if (text != null
+                    && mapping.stored(column.name()).equalsIgnoreCase(name.toString())) {
                   values.put(column.name(), parse(text.toString(), column));
                 }
               }

@@ -17,6 +17,7 @@ import dev.troupe.mapreduce.task.logged.Partitions;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
@@ -33,8 +34,9 @@ import java.util.concurrent.atomic.AtomicReference;
  * their footers tell the whole schema.
  *
  * @param shape empty if the run has no file, and its job has not told its columns
+ * @param mapping the table's, by which the files' columns have got their names
  */
-record Parts(Optional<TableShape> shape, List<Part> all) {
+record Parts(Optional<TableShape> shape, ColumnMapping mapping, List<Part> all) {
 
   /**
    * One file.
@@ -50,7 +52,10 @@ record Parts(Optional<TableShape> shape, List<Part> all) {
     }
   }
 
-  static CompletionStage<Parts> in(LogSource source, String staged, TableWrite write) {
+  static CompletionStage<Parts> in(
+      LogSource source, String staged, TableWrite write, ColumnMapping mapping) {
+    // Only a task that knew the mapping has written ids.
+    ColumnMapping byId = new ColumnMapping(true, mapping.fields());
     AtomicReference<TableShape> shape = new AtomicReference<>();
     return source
         .listing(List.of(staged))
@@ -60,12 +65,13 @@ record Parts(Optional<TableShape> shape, List<Part> all) {
                     found.files(),
                     file ->
                         footer(source, file, new FileEnd(new byte[0], file.length()))
-                            .thenApply(end -> List.of(part(staged, file, end, shape)))))
+                            .thenApply(end -> List.of(part(staged, file, end, byId, shape)))))
         .thenApply(
             all ->
                 new Parts(
                     Optional.ofNullable(shape.get())
                         .or(() -> write.columns().map(own -> shapeOf(own, write.foldersBy()))),
+                    mapping,
                     all));
   }
 
@@ -108,16 +114,20 @@ record Parts(Optional<TableShape> shape, List<Part> all) {
   }
 
   private static Part part(
-      String staged, Entry file, FileEnd end, AtomicReference<TableShape> ofAll) {
+      String staged,
+      Entry file,
+      FileEnd end,
+      ColumnMapping mapping,
+      AtomicReference<TableShape> ofAll) {
     String path = file.path().substring(staged.length() + 1);
     Map<String, String> folders = FolderColumns.of(path);
     FileStatistics statistics;
     TableShape shape;
     try {
-      statistics = FileStatistics.of(end);
+      statistics = FileStatistics.of(end, mapping);
       shape =
           shapeOf(
-              new ParquetFormat().outline(end, end(file)).declared(),
+              new ParquetFormat().mapped(mapping).outline(end, end(file)).declared(),
               List.copyOf(folders.keySet()));
     } catch (IOException e) {
       throw noParquet(file, e);

@@ -42,7 +42,9 @@ final class SchemaRules {
             merged.with(inner, merged(table.object(inner), run.object(inner), replaces).fields());
       } else if (ours != null && !isWrittenAs(theirs, ours)) {
         // Defaults, lengths and notes of widening speak of the old type.
-        merged = without(merged, key -> !key.equals("comment")).with(inner, ours);
+        merged =
+            without(merged, key -> !key.equals("comment") && !key.startsWith(Mappings.PREFIX))
+                .with(inner, ours);
       }
     }
     if (!Schema.isPlaceholder(run)) {

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.delta;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ final class Snapshot {
   private Action protocol;
   private Action metadata;
   private TableShape shape;
+  private ColumnMapping mapping = ColumnMapping.NONE;
   private long version = -1;
 
   Snapshot(String table, boolean forWriter) {
@@ -66,8 +68,8 @@ final class Snapshot {
             file.number("size"),
             "modificationTime",
             SchemaRules.timeOf(file),
-            "deletionVector",
-            file.fields().get("deletionVector"));
+            DeletionVectors.FIELD,
+            file.fields().get(DeletionVectors.FIELD));
     files.put(key, forWriter ? withoutParsed(file) : needed);
   }
 
@@ -86,8 +88,8 @@ final class Snapshot {
   /** A logical file is a path and a deletion vector. */
   private String key(Action file) {
     String path = FilePaths.resolved(table, file.text("path"));
-    Map<?, ?> vector = file.object("deletionVector").fields();
-    return vector.isEmpty()
+    Map<?, ?> vector = file.object(DeletionVectors.FIELD).fields();
+    return !DeletionVectors.isIn(file)
         ? path
         : path
             + "\0"
@@ -107,6 +109,7 @@ final class Snapshot {
     }
     try {
       Features.checkReader(this);
+      mapping = Mappings.of(this);
       List<Column> columns = Schema.columns(schema());
       shape =
           new TableShape(
@@ -162,6 +165,10 @@ final class Snapshot {
 
   TableShape shape() {
     return shape;
+  }
+
+  ColumnMapping mapping() {
+    return mapping;
   }
 
   /** The {@code add} of each current file. */

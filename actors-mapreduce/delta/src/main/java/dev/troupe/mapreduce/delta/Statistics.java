@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.delta;
 import dev.troupe.mapreduce.formats.parquet.FileStatistics;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.PlainText;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -26,8 +27,10 @@ final class Statistics {
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT);
 
   private final List<Column> indexed;
+  private final ColumnMapping mapping;
 
-  Statistics(TableShape table, Action properties) {
+  Statistics(TableShape table, ColumnMapping mapping, Action properties) {
+    this.mapping = mapping;
     String count = properties.textOr("delta.dataSkippingNumIndexedCols", "").strip();
     boolean all = count.equals("-1") || properties.has("delta.dataSkippingStatsColumns");
     indexed =
@@ -51,10 +54,11 @@ final class Statistics {
       FileStatistics.OfColumn own =
           file.columns()
               .getOrDefault(column.name(), new FileStatistics.OfColumn(file.rows(), null, null));
-      missing.put(column.name(), own.missing());
+      String name = mapping.stored(column.name());
+      missing.put(name, own.missing());
       if (column.kind() != Column.Kind.BYTES && own.missing() < file.rows()) {
-        least.put(column.name(), bound(own.least(), 0));
-        greatest.put(column.name(), bound(own.greatest(), 999_999));
+        least.put(name, bound(own.least(), 0));
+        greatest.put(name, bound(own.greatest(), 999_999));
       }
     }
     return PlainText.json(

@@ -63,10 +63,8 @@ final class Transaction {
   }
 
   /** Its notes; empty if other writers were first each time. */
-  CompletionStage<Optional<Map<String, Long>>> commit() {
-    return log.listIfThere()
-        .thenCompose(log::newest)
-        .thenCompose(table -> tries(table, MOST_TRIES));
+  CompletionStage<Optional<Map<String, Long>>> commit(Snapshot table) {
+    return tries(table, MOST_TRIES);
   }
 
   private CompletionStage<Optional<Map<String, Long>>> tries(Snapshot table, int left) {
@@ -101,6 +99,9 @@ final class Transaction {
     if (table.version() < checked || !(tableId.isEmpty() || tableId.equals(idOf(table)))) {
       throw new InvalidJobException(
           write.table() + " was deleted or made anew since this run began; run it again");
+    }
+    if (!table.mapping().equals(parts.mapping())) {
+      return completedFuture(Optional.empty()); // the parts are read again
     }
     long millis = System.currentTimeMillis();
     List<Action> entry = rules.entry(parts, millis);

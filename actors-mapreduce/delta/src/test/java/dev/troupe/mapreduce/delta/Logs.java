@@ -7,9 +7,13 @@ import dev.troupe.mapreduce.task.table.RowWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes the files of tables as another writer would. JSON is written with single quotes. */
@@ -71,5 +75,56 @@ final class Logs {
     return Stream.of(parameters)
         .map(one -> one.split("=", 2))
         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+  }
+
+  /** A field of a table with column mapping. A type is a name, or JSON. */
+  static String mapped(String name, String type, String stored, int id) {
+    return "%s :%s,'nullable':true,'metadata':{'delta.columnMapping.physicalName':'%s','delta.columnMapping.id':%s}"
+        .formatted(name, type.startsWith("{") ? type : "'" + type + "'", stored, id);
+  }
+
+  /** The bitmap of a deletion vector, as the portable format has one small bucket of rows. */
+  static byte[] bitmap(int... rows) {
+    ByteBuffer bytes = ByteBuffer.allocate(32 + 2 * rows.length).order(ByteOrder.LITTLE_ENDIAN);
+    bytes.putInt(1_681_511_377).putLong(1).putInt(0);
+    bytes
+        .putInt(12_346)
+        .putInt(1)
+        .putShort((short) 0)
+        .putShort((short) (rows.length - 1))
+        .putInt(16);
+    IntStream.of(rows).forEach(row -> bytes.putShort((short) row));
+    return bytes.array();
+  }
+
+  static String z85(byte[] bytes) {
+    String letters =
+        "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-:+=^!/*?&<>()[]{}@%$#";
+    ByteBuffer padded = ByteBuffer.wrap(Arrays.copyOf(bytes, (bytes.length + 3) / 4 * 4));
+    StringBuilder text = new StringBuilder();
+    while (padded.hasRemaining()) {
+      long number = Integer.toUnsignedLong(padded.getInt());
+      for (long unit = 85L * 85 * 85 * 85; unit > 0; unit /= 85) {
+        text.append(letters.charAt((int) (number / unit % 85)));
+      }
+    }
+    return text.toString();
+  }
+
+  /** An add or a remove with a deletion vector of these rows. */
+  static String withVector(String action, String type, String text, int... rows) {
+    return action.substring(0, action.length() - 2)
+        + json(
+            ",'deletionVector':{'storageType':'%s','pathOrInlineDv':'%s',%s'sizeInBytes':%s,'cardinality':%s}}}"
+                .formatted(
+                    type,
+                    text,
+                    type.equals("i") ? "" : "'offset':1,",
+                    bitmap(rows).length,
+                    rows.length));
+  }
+
+  static String without(String action, int... rows) {
+    return withVector(action, "i", z85(bitmap(rows)), rows);
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.delta;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JsonValue;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -164,7 +166,9 @@ class RandomLogsTest {
             Partitions.value(FolderColumns.of(name + "/").get(column.name()), column));
       }
       Object texts =
-          JsonValue.parse(PlainText.json(PartitionValues.texts(table.shape(), named))).plain();
+          JsonValue.parse(
+                  PlainText.json(PartitionValues.texts(table.shape(), table.mapping(), named)))
+              .plain();
       assertThat(log.of(Action.of("partitionValues", texts))).isEqualTo(row);
       files.put(text(random), new LoggedFile("/t", SCALARS, row));
     }
@@ -190,5 +194,20 @@ class RandomLogsTest {
       }
     }
     assertThat(refused).isGreaterThan(100);
+  }
+
+  @Test
+  void z85GivesBackAnyBytesAndRefusesOtherText() {
+    assertThat(DeletionVectors.decoded("HelloWorld")).asHexString().isEqualTo("864FD26FB559F75B");
+    for (int seed = 0; seed < 200; seed++) {
+      Random random = new Random(seed);
+      byte[] bytes = new byte[4 * random.nextInt(9)];
+      random.nextBytes(bytes);
+      String text = Logs.z85(bytes);
+      assertThat(DeletionVectors.decoded(text)).isEqualTo(bytes);
+      for (String rest : List.of("0", "0000~", "#####")) {
+        assertThatThrownBy(() -> DeletionVectors.decoded(text + rest)).hasMessageContaining("Z85");
+      }
+    }
   }
 }

@@ -6,11 +6,15 @@ import static dev.troupe.mapreduce.delta.Logs.json;
 import static dev.troupe.mapreduce.delta.Logs.metadata;
 import static dev.troupe.mapreduce.delta.Logs.protocol;
 import static dev.troupe.mapreduce.delta.Logs.remove;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.api.JobBuilder;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.formats.parquet.ParquetFormat;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.pipeline.Condition;
 import dev.troupe.mapreduce.pipeline.Inputs;
@@ -20,21 +24,33 @@ import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.Convert;
+import dev.troupe.mapreduce.task.table.PlainText;
+import dev.troupe.mapreduce.task.table.RowWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Local runs read the version that the log describes. */
 class ReadingTest {
@@ -275,9 +291,9 @@ class ReadingTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "3|'deletionVectors','timestampNtz'|``|need deletionVectors, which",
+        "3|'variantType','timestampNtz'|``|need variantType, which",
         "3|'somethingNew'|``|somethingNew",
-        "2|``|'delta.columnMapping.mode':'name'|columnMapping",
+        "2|``|'delta.columnMapping.mode':'other'|columnMapping mode other",
         "4|``|``|reader version 4"
       })
   void aFeatureThatWeLackIsRefusedByName(
@@ -328,5 +344,222 @@ class ReadingTest {
                     "output.kind=csv",
                     "output.types-like=" + table)))
         .containsExactly("day,id", ",3");
+  }
+
+  private static final String NEWEST =
+      protocol(3, 7, ",'readerFeatures':['deletionVectors','columnMapping']");
+
+  /** Writes a file with these rows, as a job would for a table with this mapping. */
+  private String add(
+      String name,
+      ColumnMapping mapping,
+      List<Column> columns,
+      Stream<Object[]> rows,
+      String partition)
+      throws IOException {
+    JobSpec job =
+        JobBuilder.describe(
+            new WordCount(),
+            List.of("/in"),
+            "/out",
+            Map.of(
+                "output.kind", "delta", ColumnMapping.OF_OUTPUT, PlainText.json(mapping.toPlain())),
+            Optional.empty());
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (RowWriter out = new ParquetFormat().writer(job, columns, bytes)) {
+      for (Object[] row : rows.toList()) {
+        out.write(row);
+      }
+    }
+    return Logs.add(name, Files.size(file(name, bytes.toByteArray())), partition);
+  }
+
+  private String addIds(String name, int count, String partition) throws IOException {
+    return add(
+        name,
+        ColumnMapping.NONE,
+        List.of(ID),
+        LongStream.range(0, count).mapToObj(id -> new Object[] {id}),
+        partition);
+  }
+
+  private static byte[] vectorFile(byte[] bitmap) {
+    CRC32 sum = new CRC32();
+    sum.update(bitmap);
+    return ByteBuffer.allocate(bitmap.length + 9)
+        .put((byte) 1)
+        .putInt(bitmap.length)
+        .put(bitmap)
+        .putInt((int) sum.getValue())
+        .array();
+  }
+
+  @Test
+  void eachVersionLacksTheRowsOfItsOwnVectors() throws Exception {
+    String whole = addIds("a", 4, "");
+    String id = "ab" + Logs.z85(ByteBuffer.allocate(16).putLong(1).putLong(2).array());
+    Path vector =
+        file(
+            "ab/deletion_vector_00000000-0000-0001-0000-000000000002.bin",
+            vectorFile(Logs.bitmap(0, 1, 3)));
+    entry(0, NEWEST, metadata("", "", "id long"), whole);
+    entry(1, Logs.without(whole, 1), remove("a"));
+    entry(2, Logs.withVector(whole, "u", id, 0, 1, 3), Logs.without(remove("a"), 1));
+    entry(
+        3,
+        Logs.withVector(whole, "p", vector.toUri().toString(), 0, 1, 3),
+        Logs.withVector(remove("a"), "u", id, 0, 1, 3));
+
+    assertThat(rows("@v0")).hasSize(4);
+    assertThat(rows("@v1")).containsExactly("{'id':0}", "{'id':2}", "{'id':3}");
+    assertThat(rows("@v2")).isEqualTo(rows("")).containsExactly("{'id':2}");
+    assertThatThrownBy(
+            () ->
+                LocalRunner.run(
+                    new Convert(),
+                    List.of(table + "@v0", table + "@v1"),
+                    folder + "/both",
+                    Map.of("output.kind", "csv")))
+        .hasMessageContaining("different columns or deleted rows");
+    byte[] damaged = Files.readAllBytes(vector);
+    damaged[damaged.length - 6]++;
+    Files.write(vector, damaged);
+    assertRefused("", vector + " is damaged");
+    Files.delete(vector);
+    assertRefused("", "is not there: a vacuum");
+  }
+
+  @Test
+  void recordsLackDeletedRowsAcrossBatches() throws Exception {
+    for (int seed = 0; seed < 3; seed++) {
+      int[] gone = new Random(seed).ints(400, 0, 1_500).distinct().sorted().toArray();
+      entry(
+          0,
+          NEWEST,
+          metadata("'day'", "", "id long", "day integer"),
+          Logs.without(addIds("a", 1_500, "'day':'2'"), gone));
+
+      assertThat(lines(run(new SecondDay(), table.toString())))
+          .isEqualTo(
+              IntStream.range(0, 1_500)
+                  .filter(id -> Arrays.binarySearch(gone, id) < 0)
+                  .mapToObj("{'id':%s,'day':2,'note':null}"::formatted)
+                  .toList());
+    }
+  }
+
+  private static String struct(String... fields) {
+    return Stream.of(fields)
+        .map(Logs::field)
+        .collect(Collectors.joining(",", "{'type':'struct','fields':[", "]}"));
+  }
+
+  private ColumnMapping mappingOf(String metadata) {
+    Snapshot snapshot = new Snapshot(table.toString(), false);
+    LogFiles.parse(".json", (NEWEST + "\n" + metadata).getBytes(UTF_8), snapshot::apply);
+    return snapshot.reached(0).mapping();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"name", "id"})
+  void columnsKeepTheirValuesThroughRenamesAndDrops(String mode) throws Exception {
+    String property = "'delta.columnMapping.mode':'" + mode + "'";
+    // A table that goes by ids need not agree with its files on the stored names.
+    String prefix = mode.equals("id") ? "other-" : "";
+    String first =
+        metadata(
+            "'p'",
+            property,
+            Logs.mapped("p", "integer", "c0", 0),
+            Logs.mapped("a", "long", "c1", 1),
+            Logs.mapped("b", "long", "c2", 2),
+            Logs.mapped(
+                "l",
+                "{'type':'array','elementType':%s}"
+                    .formatted(
+                        struct(
+                            Logs.mapped("x", "long", "c4", 4), Logs.mapped("y", "long", "c5", 5))),
+                "c3",
+                3),
+            Logs.mapped("s", struct(Logs.mapped("z", "long", "c7", 7)), "c6", 6));
+    String second =
+        metadata(
+            "'q'",
+            property,
+            Logs.mapped("q", "integer", "c0", 0),
+            Logs.mapped("b", "long", prefix + "c1", 1),
+            Logs.mapped("a", "long", "c8", 8),
+            Logs.mapped(
+                "m",
+                "{'type':'array','elementType':%s}"
+                    .formatted(struct(Logs.mapped("x", "long", prefix + "c5", 5))),
+                "c3",
+                3),
+            Logs.mapped("s", struct(Logs.mapped("z", "long", "c9", 9)), "c6", 6));
+    List<Column> columns =
+        List.of(
+            Column.of("a", Kind.LONG),
+            Column.of("b", Kind.LONG),
+            Column.of(
+                "l",
+                Kind.LIST,
+                List.of(
+                    Column.of(
+                        "element",
+                        Kind.RECORD,
+                        List.of(Column.of("x", Kind.LONG), Column.of("y", Kind.LONG))))),
+            Column.of("s", Kind.RECORD, List.of(Column.of("z", Kind.LONG))));
+    Object[][] rows = {{1L, 2L, List.of(Map.of("x", 3L, "y", 4L)), Map.of("z", 5L)}, new Object[4]};
+    entry(0, NEWEST, first, add("p=7/f", mappingOf(first), columns, Stream.of(rows), "'c0':'7'"));
+    entry(1, second);
+
+    assertThat(rows("@v0"))
+        .containsExactly(
+            "{'p':7,'a':1,'b':2,'l':[{'x':3,'y':4}],'s':{'z':5}}",
+            "{'p':7,'a':null,'b':null,'l':null,'s':null}");
+    assertThat(rows(""))
+        .containsExactly(
+            "{'q':7,'b':1,'a':null,'m':[{'x':4}],'s':{'z':null}}",
+            "{'q':7,'b':null,'a':null,'m':null,'s':null}");
+    assertRefused("/p=7", "none of its partitions");
+  }
+
+  @Test
+  void aFilterSkipsByTheBoundsOfTheRenamedColumn() throws Exception {
+    String before =
+        metadata(
+            "",
+            "'delta.columnMapping.mode':'name'",
+            Logs.mapped("day", "long", "day", 1),
+            Logs.mapped("id", "integer", "id", 2));
+    List<Column> columns = List.of(Column.of("day", Kind.LONG), Column.of("id", Kind.INT));
+    entry(
+        0,
+        NEWEST,
+        before,
+        add("a", mappingOf(before), columns, Stream.<Object[]>of(new Object[] {9L, 2}), ""),
+        add("b", mappingOf(before), columns, Stream.<Object[]>of(new Object[] {2L, 8}), ""));
+    entry(
+        1,
+        metadata(
+            "",
+            "'delta.columnMapping.mode':'name'",
+            Logs.mapped("id", "long", "day", 1),
+            Logs.mapped("day", "integer", "id", 2)));
+
+    assertThat(lines(run(new SecondDay(), table.toString())))
+        .containsExactly("{'id':9,'day':2,'note':null}");
+    assertThat(counters).containsEntry(Counters.SKIPPED_ROW_GROUPS, 1L);
+  }
+
+  @Test
+  void aFileWithoutIdsIsRefusedWhereTheTableGoesByThem() throws Exception {
+    entry(
+        0,
+        NEWEST,
+        metadata("", "'delta.columnMapping.mode':'id'", Logs.mapped("id", "long", "id", 1)),
+        add("a", 1, ""));
+
+    assertRefused("", "t/a", "lack the ids");
   }
 }

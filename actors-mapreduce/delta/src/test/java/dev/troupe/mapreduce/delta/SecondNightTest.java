@@ -19,15 +19,18 @@ import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.Unconfirmed;
 import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.FolderColumns;
+import dev.troupe.mapreduce.task.table.PlainText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -524,5 +527,45 @@ class SecondNightTest {
     assertThatThrownBy(() -> load(night, APPEND, mark)).hasMessageContaining("with a --key");
     await(Unconfirmed.confirm(files, table, Logs.parameters(mark)));
     assertThat(await(files.names(table))).noneMatch(name -> name.startsWith("."));
+  }
+
+  @Test
+  void aTableWithAMappingAndVectorsTakesAppendsAndReplacements() {
+    String features = "['columnMapping','deletionVectors']";
+    String properties = "'delta.columnMapping.mode':'id','delta.checkpointInterval':'3'";
+    String protocol =
+        Logs.protocol(3, 7, ",'readerFeatures':%s,'writerFeatures':%<s".formatted(features));
+    BiConsumer<Integer, String> commit =
+        (version, lines) ->
+            await(files.write(table + "/" + LogSegment.entryPath(version), lines.getBytes(UTF_8)));
+    String app = Logs.mapped("app", "string", "c1", 1);
+    commit.accept(
+        0,
+        protocol
+            + "\n"
+            + Logs.metadata("'app'", properties, app, Logs.mapped("id", "long", "c2", 2)));
+    load(csv("app,id;a,1;a,2;b,3;b,4"), APPEND);
+    assertThat(entry(1)).contains("'partitionValues':{'c1':'a'}", "'minValues':{'c2':1}");
+    StringBuilder deletion =
+        new StringBuilder(
+            Logs.metadata("'app'", properties, app, Logs.mapped("n", "long", "c2", 2)));
+    LogFiles log = new LogFiles(LogSource.of(files), table);
+    for (Action file : await(log.list().thenCompose(log::newest)).files()) {
+      deletion.append("\n").append(Logs.remove(file.text("path")));
+      deletion.append("\n").append(Logs.without(PlainText.json(Map.of("add", file.fields())), 0));
+    }
+    commit.accept(2, deletion.toString());
+
+    load(csv("app,n;b,5"), FOLDERS);
+    for (int version = 0; version <= 3; version++) {
+      await(files.delete(table + "/" + LogSegment.entryPath(version)));
+    }
+
+    assertThat(rows(table)).containsExactly("{'app':'a','n':2}", "{'app':'b','n':5}");
+    assertThat(await(log.list().thenCompose(log::newest)).tombstones.values())
+        .singleElement()
+        .matches(DeletionVectors::isIn);
+    assertThatThrownBy(() -> load(csv("app,n,more;b,6,7"), APPEND, ADD))
+        .hasMessageContaining("column mapping and no column more");
   }
 }

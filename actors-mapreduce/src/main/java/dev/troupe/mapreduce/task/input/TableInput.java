@@ -11,10 +11,13 @@ import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.filter.InputFilter;
+import dev.troupe.mapreduce.task.filter.RowFilter;
+import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.BinaryRows;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RangeCut;
 import dev.troupe.mapreduce.task.table.RangeFile;
@@ -27,8 +30,10 @@ import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
@@ -59,14 +64,19 @@ public final class TableInput {
 
   /** Chooses the ranges that a split needs; empty if the job reads this file as a stream. */
   public static Optional<RangeCut> ranges(JobSpec job, Split split, byte[] head) {
-    return binaryFormat(job, head)
+    return binaryFormat(job, head).map(name -> ranges(job, split, BinaryFormat.named(name)));
+  }
+
+  private static RangeCut ranges(JobSpec job, Split split, BinaryFormat format) {
+    return LoggedFiles.foreseenMapping(job, split.path())
         .map(
-            name ->
+            mapping ->
                 new RangeCut(
-                    BinaryFormat.named(name),
+                    format.mapped(mapping),
                     split,
                     TableParameters.wanted(job),
-                    InputFilter.of(job)));
+                    InputFilter.of(job)))
+        .orElseGet(() -> new RangeCut(format, split, column -> true, InputFilter.NONE));
   }
 
   /** Whether the job reads a table, and this file of it as CSV. */
@@ -116,11 +126,13 @@ public final class TableInput {
   }
 
   /** The rows of a piece of a task's input. */
-  public static Rows open(MapTask task, InputPiece piece, BadInput bad) {
+  public static Rows open(MapTask task, InputPiece piece, ColumnMapping mapping, BadInput bad) {
     try {
       Optional<BinaryFormat> format = BinaryFormat.nameOf(piece.head()).map(BinaryFormat::named);
       Rows rows =
-          format.isPresent() ? binary(task, piece, format.get()) : text(task.job(), piece, bad);
+          format.isPresent()
+              ? binary(task, piece, format.get().mapped(mapping))
+              : text(task.job(), piece, bad);
       if (rows.skippedGroups() > 0) {
         bad.count(Counters.SKIPPED_ROW_GROUPS, rows.skippedGroups());
       }
@@ -141,7 +153,13 @@ public final class TableInput {
               split.path(), Files.copy(piece.in(), local, StandardCopyOption.REPLACE_EXISTING));
     }
     RangeFile file = new RangeFile(local, split.fileLength());
-    return new BinaryRows(task.job(), format, file, split, file);
+    Map<String, String> parameters = task.job().parameters();
+    if (split.length() == 0 && LoggedFiles.foreseenMapping(task.job(), split.path()).isEmpty()) {
+      // A sample's filter would choose another row group than the one that was fetched.
+      parameters = new TreeMap<>(parameters);
+      parameters.remove(RowFilter.PARAMETER);
+    }
+    return new BinaryRows(task.job().withParameters(parameters), format, file, split, file);
   }
 
   static Rows text(JobSpec job, InputPiece piece, BadInput bad) throws IOException {
@@ -161,11 +179,18 @@ public final class TableInput {
   /** The rows of a whole file, outside any task. */
   public static Rows whole(JobSpec job, String path, RandomInput file, BadInput bad)
       throws IOException {
+    return whole(job, path, file, ColumnMapping.NONE, bad);
+  }
+
+  /** Likewise for a file of a table with this mapping. */
+  public static Rows whole(
+      JobSpec job, String path, RandomInput file, ColumnMapping mapping, BadInput bad)
+      throws IOException {
     Split split = FileList.whole(path, file.length());
     byte[] head = file.bytes(new RandomInput.Range(0, Math.min(PackedFormat.HEAD, file.length())));
     Optional<BinaryFormat> format = BinaryFormat.nameOf(head).map(BinaryFormat::named);
     if (format.isPresent()) {
-      return new BinaryRows(job, format.get(), file, split, () -> {});
+      return new BinaryRows(job, format.get().mapped(mapping), file, split, () -> {});
     }
     MapInput.refuse(Packing.refusal(job, path, head));
     InputStream in =

@@ -1,12 +1,14 @@
 package dev.troupe.mapreduce.task.logged;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongPredicate;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Reads Delta Lake's log, as a service that the module {@code actors-mapreduce-delta} provides. */
@@ -15,7 +17,7 @@ public interface LogReader {
 
   /** One version of a table. */
   @InternalApi
-  record Version(long number, TableShape shape, List<DataFile> files) {}
+  record Version(long number, TableShape shape, ColumnMapping mapping, List<DataFile> files) {}
 
   /**
    * A file of Parquet.
@@ -23,7 +25,8 @@ public interface LogReader {
    * @param partition plain values by their columns; null for a missing one
    */
   @InternalApi
-  record DataFile(String path, long length, Map<String, Object> partition) {}
+  record DataFile(
+      String path, long length, Map<String, Object> partition, Optional<DeletionVector> deleted) {}
 
   /**
    * Fails with an {@code InvalidJobException} if the version cannot be read.
@@ -37,6 +40,12 @@ public interface LogReader {
    * Of the current version, or of the one that {@code @v} names; empty if the folder is no table.
    */
   CompletionStage<Optional<TableShape>> shape(LogSource source, String folder);
+
+  /** The vectors with their bitmaps, in the same order. */
+  CompletionStage<List<DeletionVector>> load(LogSource source, List<DeletionVector> vectors);
+
+  /** Tells by a row's number in its file whether a loaded vector has it. */
+  LongPredicate rowsIn(DeletionVector vector);
 
   /** Empty if the module is missing. */
   static Optional<LogReader> find() {

@@ -1,8 +1,10 @@
 package dev.troupe.mapreduce.task.logged;
 
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -13,7 +15,25 @@ import org.apache.pekko.annotation.InternalApi;
  * @param partition plain values that all rows have, by their columns; null for a missing one
  */
 @InternalApi
-public record LoggedFile(String table, List<Column> columns, Map<String, Object> partition) {
+public record LoggedFile(
+    String table,
+    List<Column> columns,
+    Map<String, Object> partition,
+    ColumnMapping mapping,
+    Optional<DeletionVector> deleted) {
+
+  public LoggedFile(String table, List<Column> columns, Map<String, Object> partition) {
+    this(table, columns, partition, ColumnMapping.NONE, Optional.empty());
+  }
+
+  LoggedFile with(DeletionVector loaded) {
+    return new LoggedFile(table, columns, partition, mapping, Optional.of(loaded));
+  }
+
+  /** Whether a task of c132f717 would take other rows from it than the table has. */
+  boolean needsNewTasks() {
+    return !mapping.isNone() || deleted.isPresent();
+  }
 
   /** Stands for the file's path where folders give columns: only those above the table do. */
   public String pathForFolders() {

@@ -6,8 +6,10 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.Scalars;
@@ -31,8 +33,9 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * <pre>
  * side file:  count 4 | offset 4 of each entry, by path | tables and entries
- * table:      text: JSON of its folder and columns
+ * table:      text: JSON of its folder and columns, and of its mapping if it needs new tasks
  * entry:      text: path | offset 4 of its table | text: JSON of its partition values
+ *             | if its table needs new tasks, text: its bitmap in Base64, or - if it has none
  * text:       length 4 | UTF-8
  * </pre>
  */
@@ -42,6 +45,20 @@ public final class LoggedFiles {
   /** The parameter with the side file's name, or with a local file's absolute path. */
   public static final String PARAMETER = "job.input.logged-files";
 
+  /**
+   * The parameter with the folder and mapping of an input's table. A worker needs them to fetch
+   * only some columns, before it has the side file. It is empty if it cannot speak for all files.
+   */
+  private static final String MAPPING = "job.input.column-mapping";
+
+  /** Each order of a task has the parameters. */
+  private static final int LONGEST_MAPPING = 64 << 10;
+
+  /** Stands where a task of c132f717 expects a column's kind, which fails it with these words. */
+  private static final String NEEDS_NEW_TASKS = "(" + JobFormat.TABLES_NEED_UPGRADE + ")";
+
+  private static final String NO_BITMAP = "-";
+
   private static final Scalars TEXT = new Scalars(new Parameters(Map.of()), Rows.Syntax.JSON);
 
   private LoggedFiles() {}
@@ -49,6 +66,38 @@ public final class LoggedFiles {
   /** Whether any input of the planned job has such files. */
   public static boolean areIn(JobSpec job) {
     return job.parameters().keySet().stream().anyMatch(name -> name.endsWith(PARAMETER));
+  }
+
+  /** The parameters that the job of one input needs besides the side file's name. */
+  public static Map<String, String> parameters(SortedMap<String, LoggedFile> files) {
+    Map<String, String> parameters = new TreeMap<>();
+    if (files.values().stream().anyMatch(LoggedFile::needsNewTasks)) {
+      parameters.put(JobFormat.NEEDS_TABLES, "true");
+    }
+    if (files.values().stream().anyMatch(file -> !file.mapping().isNone())) {
+      LoggedFile first = files.get(files.firstKey());
+      boolean alike =
+          files.values().stream()
+              .allMatch(
+                  file ->
+                      file.table().equals(first.table()) && file.mapping().equals(first.mapping()));
+      String text = PlainText.json(List.of(first.table(), first.mapping().toPlain()));
+      parameters.put(MAPPING, alike && text.length() <= LONGEST_MAPPING ? text : "");
+    }
+    return parameters;
+  }
+
+  /** A file's mapping as the parameters tell it; empty if only the side file does. */
+  public static Optional<ColumnMapping> foreseenMapping(JobSpec job, String path) {
+    String text = job.parameters().get(MAPPING);
+    if (text == null) {
+      return Optional.of(ColumnMapping.NONE);
+    }
+    return Optional.of(text)
+        .filter(known -> !known.isEmpty())
+        .map(JsonValue::parse)
+        .filter(json -> path.startsWith(json.get(0).asString() + "/"))
+        .map(json -> ColumnMapping.parse(json.get(1)));
   }
 
   /** The content of the side file. */
@@ -60,7 +109,7 @@ public final class LoggedFiles {
         (path, file) -> {
           int table =
               tables.computeIfAbsent(
-                  List.of(file.table(), file.columns()),
+                  List.of(file.table(), file.columns(), file.mapping(), file.needsNewTasks()),
                   unused -> index.capacity() + putText(rest, tableAsJson(file)));
           index.putInt(index.capacity() + putText(rest, path));
           rest.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(table).array());
@@ -69,6 +118,9 @@ public final class LoggedFiles {
               .forEach(
                   (name, value) -> values.put(name, value == null ? null : PlainText.of(value)));
           putText(rest, PlainText.json(values));
+          if (file.needsNewTasks()) {
+            putText(rest, file.deleted().map(DeletionVector::bitmap).orElse(NO_BITMAP));
+          }
         });
     return ByteBuffer.allocate(index.capacity() + rest.size())
         .put(index.array())
@@ -77,7 +129,11 @@ public final class LoggedFiles {
   }
 
   private static String tableAsJson(LoggedFile file) {
-    return PlainText.json(Column.of(file.table(), Column.Kind.RECORD, file.columns()).toPlain());
+    List<Object> table = Column.of(file.table(), Column.Kind.RECORD, file.columns()).toPlain();
+    return PlainText.json(
+        file.needsNewTasks()
+            ? List.of("", NEEDS_NEW_TASKS, table, file.mapping().toPlain())
+            : table);
   }
 
   /** Returns where the text begins. */
@@ -98,6 +154,7 @@ public final class LoggedFiles {
     Path file = Files.write(Files.createTempFile(folder, "logged-", ""), bytes(files));
     Map<String, String> parameters = new TreeMap<>(job.parameters());
     parameters.put(PARAMETER, file.toAbsolutePath().toString());
+    parameters.putAll(parameters(files));
     return job.withParameters(parameters);
   }
 
@@ -133,8 +190,13 @@ public final class LoggedFiles {
   private static LoggedFile restOfEntry(RandomAccessFile in) throws IOException {
     int offset = in.readInt();
     Map<String, JsonValue> texts = JsonValue.parse(text(in)).asMap();
+    long rest = in.getFilePointer();
     in.seek(offset);
-    Column table = Column.parse(JsonValue.parse(text(in)));
+    JsonValue json = JsonValue.parse(text(in));
+    boolean isNew = !json.get(1).asString().equals(Column.Kind.RECORD.name());
+    Column table = Column.parse(isNew ? json.get(2) : json);
+    in.seek(rest);
+    String bitmap = isNew ? text(in) : NO_BITMAP;
     Map<String, Object> partition = new HashMap<>();
     for (Column column : table.children()) {
       JsonValue text = texts.get(column.name());
@@ -143,7 +205,14 @@ public final class LoggedFiles {
             column.name(), text.isNull() ? null : TEXT.convert(text.asString(), column.kind()));
       }
     }
-    return new LoggedFile(table.name(), table.children(), partition);
+    return new LoggedFile(
+        table.name(),
+        table.children(),
+        partition,
+        isNew ? ColumnMapping.parse(json.get(3)) : ColumnMapping.NONE,
+        bitmap.equals(NO_BITMAP)
+            ? Optional.empty()
+            : Optional.of(new DeletionVector("", 0, 0, 0, bitmap)));
   }
 
   private static String text(RandomAccessFile in) throws IOException {

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.input.InputKinds;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.apache.pekko.annotation.InternalApi;
@@ -28,15 +30,25 @@ public record LoggedInput(
     SortedMap<String, LoggedFile> logged,
     SortedMap<String, TableShape> tables) {
 
+  /** The planner holds the bitmaps of a job in its heap. */
+  private static final long MOST_BITMAP_BYTES = 64 << 20;
+
   /** Fails with an {@link InvalidJobException} for a table that cannot be read. */
   public static CompletionStage<LoggedInput> of(
+      LogSource source, List<String> inputs, Map<String, String> parameters) {
+    return listed(source, inputs, parameters).thenCompose(input -> input.loaded(source));
+  }
+
+  /** Likewise for whoever reads no rows: the deletion vectors lack their bitmaps. */
+  public static CompletionStage<LoggedInput> listed(
       LogSource source, List<String> inputs, Map<String, String> parameters) {
     return new VersionListing(source, parameters).of(inputs);
   }
 
   /** For a job with one mapper, without the partitions that fail its filter. */
   public static CompletionStage<LoggedInput> of(LogSource source, JobSpec job) {
-    return of(source, job.inputs(), job.parameters()).thenApply(input -> input.readBy(job));
+    return listed(source, job.inputs(), job.parameters())
+        .thenCompose(input -> input.readBy(job).loaded(source));
   }
 
   /** The shape of the table at this path, if it is there and has a log that we read. */
@@ -49,6 +61,37 @@ public record LoggedInput(
 
   public LoggedInput withListing(InputListing other) {
     return new LoggedInput(other, logged, tables);
+  }
+
+  /** With the bitmaps of the files that will be read. */
+  private CompletionStage<LoggedInput> loaded(LogSource source) {
+    List<String> paths =
+        listing.files().stream()
+            .map(FileTree.Entry::path)
+            .filter(path -> logged.containsKey(path) && logged.get(path).deleted().isPresent())
+            .distinct()
+            .toList();
+    if (paths.isEmpty()) {
+      return completedFuture(this);
+    }
+    List<DeletionVector> vectors =
+        paths.stream().map(path -> logged.get(path).deleted().orElseThrow()).toList();
+    if (vectors.stream().mapToLong(DeletionVector::bytes).sum() > MOST_BITMAP_BYTES) {
+      throw new InvalidJobException(
+          "the deletion vectors of %s are over 64 MiB; read fewer partitions, or apply them with REORG TABLE in Spark"
+              .formatted(logged.get(paths.get(0)).table()));
+    }
+    return LogReader.find()
+        .orElseThrow()
+        .load(source, vectors)
+        .thenApply(
+            loaded -> {
+              SortedMap<String, LoggedFile> all = new TreeMap<>(logged);
+              for (int i = 0; i < paths.size(); i++) {
+                all.put(paths.get(i), all.get(paths.get(i)).with(loaded.get(i)));
+              }
+              return new LoggedInput(listing, all, tables);
+            });
   }
 
   private LoggedInput readBy(JobSpec job) {

@@ -12,12 +12,14 @@ import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.Scalars;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A data file's rows with its table's columns: partition values come from the log, a column that
- * was added later is null, and one that was widened later has its present type.
+ * was added later is null, and one that was widened later has its present type. Deleted rows are
+ * left out.
  */
 @InternalApi
 public final class LoggedRows implements Rows, RowBatch {
@@ -38,6 +40,9 @@ public final class LoggedRows implements Rows, RowBatch {
   private final boolean[] converted;
   private boolean convertsAny;
 
+  /** Takes a row's number; null if the file has no deletion vector. */
+  private final LongPredicate deleted;
+
   /** Takes over the file's rows. */
   public LoggedRows(Rows rows, String path, LoggedFile file) {
     if (rows.syntax() != Syntax.BINARY) {
@@ -46,6 +51,8 @@ public final class LoggedRows implements Rows, RowBatch {
           Fault.of(Fault.Kind.BAD_INPUT, path + " is not Parquet, as its table's log says"));
     }
     this.rows = rows;
+    deleted =
+        file.deleted().map(vector -> LogReader.find().orElseThrow().rowsIn(vector)).orElse(null);
     columns = file.columns();
     values = new Object[columns.size()];
     sources = new int[values.length];
@@ -82,7 +89,12 @@ public final class LoggedRows implements Rows, RowBatch {
 
   @Override
   public boolean next() {
-    return rows.next();
+    while (rows.next()) {
+      if (deleted == null || !deleted.test(rows.key())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override
@@ -114,7 +126,7 @@ public final class LoggedRows implements Rows, RowBatch {
 
   @Override
   public RowBatch batch() {
-    return convertsAny || rows.batch() == null ? null : this;
+    return convertsAny || deleted != null || rows.batch() == null ? null : this;
   }
 
   @Override

@@ -45,7 +45,7 @@ public final class Partitions {
       List<String> key = key(version.shape().partitionedBy(), file.partition());
       // Else a pattern would miss, without a word, the partitions that have no folder.
       if (!file.path().startsWith(table.folder() + "/")
-          || FolderColumns.of(file.path().substring(table.folder().length())).size() < key.size()) {
+          || !liesInFolders(file.path().substring(table.folder().length()), version)) {
         throw new InvalidJobException(
             "%s keeps files outside the folders of its partitions; name the whole table, and filter its rows"
                 .formatted(table.folder()));
@@ -55,6 +55,13 @@ public final class Partitions {
       }
     }
     return chosen;
+  }
+
+  /** A folder may have the former name of a renamed column. */
+  private static boolean liesInFolders(String path, Version version) {
+    Set<String> folders = FolderColumns.of(path).keySet();
+    List<String> by = version.shape().partitionedBy();
+    return version.mapping().isNone() ? folders.size() >= by.size() : folders.containsAll(by);
   }
 
   /** Equal for the files of one partition. */

@@ -156,11 +156,16 @@ final class VersionListing {
   }
 
   private void note(String table, Version version, DataFile file) {
-    LoggedFile now = new LoggedFile(table, version.shape().columns(), file.partition());
+    LoggedFile now =
+        new LoggedFile(
+            table, version.shape().columns(), file.partition(), version.mapping(), file.deleted());
     LoggedFile before = logged.put(file.path(), now);
-    if (before != null && !before.columns().equals(now.columns())) {
+    if (before != null
+        && !(before.columns().equals(now.columns())
+            && before.mapping().equals(now.mapping())
+            && before.deleted().equals(now.deleted()))) {
       throw new InvalidJobException(
-          "two inputs have %s with different columns; give each input a mapper of its own"
+          "two inputs have %s with different columns or deleted rows; give each input a mapper of its own"
               .formatted(file.path()));
     }
   }

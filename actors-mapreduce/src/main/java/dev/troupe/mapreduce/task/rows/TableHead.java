@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.logged.LoggedFile;
 import dev.troupe.mapreduce.task.table.AnyRow;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.Rows;
@@ -60,7 +61,9 @@ public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
         JobBuilder.describe(new Convert.Copy(), List.of(path), "", parameters, Optional.empty());
     Inputs.check(job);
     BadInput bad = new BadInput(path, job.skipBadRecords());
-    Rows source = TableInput.whole(job, path, file, bad);
+    Rows source =
+        TableInput.whole(
+            job, path, file, logged.map(LoggedFile::mapping).orElse(ColumnMapping.NONE), bad);
     Column type =
         Column.of(
             "row", Column.Kind.RECORD, logged.map(LoggedFile::columns).orElse(source.columns()));

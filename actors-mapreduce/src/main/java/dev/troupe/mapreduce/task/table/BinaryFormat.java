@@ -36,6 +36,11 @@ public interface BinaryFormat {
 
   String name();
 
+  /** The format for a file of a table with this mapping. It shows the table's names. */
+  default BinaryFormat mapped(ColumnMapping mapping) {
+    return this;
+  }
+
   /** What the split needs, as far as the available bytes tell. An exception means a bad file. */
   Needs needs(RandomInput file, Split split, Predicate<String> columns, InputFilter filter)
       throws IOException;

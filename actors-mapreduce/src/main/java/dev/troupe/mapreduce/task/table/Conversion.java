@@ -138,7 +138,8 @@ public record Conversion(Scalars scalars, Aim aim) {
     column
         .children()
         .forEach(child -> record.put(child.name(), field(fields.get(child.name()), child)));
-    if (!record.keySet().containsAll(fields.keySet())) {
+    if (!record.keySet().containsAll(fields.keySet())
+        && !fields.containsKey(ColumnMapping.DROPPED)) {
       throw BadValue.of(fields, "has fields that " + column.typeName() + " lacks");
     }
     return record;

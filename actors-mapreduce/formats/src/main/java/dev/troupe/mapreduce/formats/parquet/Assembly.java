@@ -73,16 +73,18 @@ final class Assembly {
   }
 
   /** The format's rules for older lists, which have no group around each element. */
-  private static boolean isElement(SchemaNode repeated, SchemaNode list) {
+  static boolean isElement(SchemaNode repeated, SchemaNode list) {
     return repeated.children().size() != 1
         || repeated.children().get(0).isRepeated()
         || repeated.name().equals("array")
-        || repeated.name().equals(list.name() + "_tuple");
+        || repeated.name().equals(list.storedName() + "_tuple");
   }
 
   private ColumnValues record(SchemaNode node, Meaning meaning) {
     List<ColumnValues> fields =
-        node.children().stream().map(child -> field(child, meaning.part(child.name()))).toList();
+        node.children().stream()
+            .map(child -> field(child, meaning.part(child.storedName())))
+            .toList();
     return new ColumnValues(
         Column.of(node.name(), Kind.RECORD, fields.stream().map(ColumnValues::column).toList()),
         () -> {

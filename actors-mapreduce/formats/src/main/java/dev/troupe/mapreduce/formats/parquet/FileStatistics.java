@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.formats.parquet;
 
 import dev.troupe.mapreduce.formats.StoredType;
 import dev.troupe.mapreduce.task.filter.RowFilter;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.Constraints;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.Rows;
@@ -37,8 +38,8 @@ public record FileStatistics(long rows, Map<String, OfColumn> columns, Constrain
   public record OfColumn(long missing, Object least, Object greatest) {}
 
   /** Needs only the file's footer. */
-  public static FileStatistics of(RandomInput file) throws IOException {
-    Footer footer = Footer.withStatistics(file);
+  public static FileStatistics of(RandomInput file, ColumnMapping mapping) throws IOException {
+    Footer footer = Footer.withStatistics(file, mapping);
     Map<String, OfColumn> columns = new LinkedHashMap<>();
     for (SchemaNode node : footer.schema().children()) {
       if (node.isLeaf()) {

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.formats.metadata.ParquetMetadata;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.filter.InputFilter;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
 import java.io.BufferedInputStream;
@@ -68,6 +69,7 @@ final class Footer {
   private final boolean filtered;
   private final boolean keepsStatistics;
   private final long dataEnd;
+  private final SchemaNode schema;
   private final List<SchemaElement> elements = new ArrayList<>();
   private final List<Group> groups = new ArrayList<>();
   private final Map<String, String> notes = new HashMap<>();
@@ -77,16 +79,22 @@ final class Footer {
   private long declaredRows;
   private int skippedGroups;
 
-  Footer(RandomInput file, Split split, InputFilter filter) throws IOException {
-    this(file, split, filter, !filter.terms().isEmpty());
+  Footer(RandomInput file, Split split, InputFilter filter, ColumnMapping mapping)
+      throws IOException {
+    this(file, split, filter, mapping, !filter.terms().isEmpty());
   }
 
   /** Keeps all row groups, with their statistics. */
-  static Footer withStatistics(RandomInput file) throws IOException {
-    return new Footer(file, FileList.whole("", file.length()), InputFilter.NONE, true);
+  static Footer withStatistics(RandomInput file, ColumnMapping mapping) throws IOException {
+    return new Footer(file, FileList.whole("", file.length()), InputFilter.NONE, mapping, true);
   }
 
-  private Footer(RandomInput file, Split split, InputFilter filter, boolean keepsStatistics)
+  private Footer(
+      RandomInput file,
+      Split split,
+      InputFilter filter,
+      ColumnMapping mapping,
+      boolean keepsStatistics)
       throws IOException {
     this.split = split;
     this.keepsStatistics = keepsStatistics;
@@ -101,6 +109,7 @@ final class Footer {
     if (elements.isEmpty() || (declaredRows != 0 && declaredRows != rows)) {
       throw new IOException("its footer is damaged");
     }
+    schema = MappedSchema.forReading(SchemaNode.root(elements), mapping);
     if (filtered && !groups.isEmpty()) {
       skip(new GroupFilter(this, filter, split.path()));
     }
@@ -240,7 +249,7 @@ final class Footer {
   }
 
   SchemaNode schema() {
-    return SchemaNode.root(elements);
+    return schema;
   }
 
   ParquetMetadata metadata() {

@@ -59,7 +59,7 @@ final class GroupFilter {
         SchemaNode leaf = index >= 0 && index < stored.size() ? stored.get(index) : null;
         if (leaf != null && leaf.isLeaf() && !leaf.isRepeated()) {
           StoredType plain = LeafType.of(leaf.element());
-          StoredType type = meaning.part(leaf.name()).scalar(plain);
+          StoredType type = meaning.part(leaf.storedName()).scalar(plain);
           boolean ordered =
               keepsOrder(plain, type) && isTrusted(leaf, type, footer.hasTypeOrder(leaf));
           tests.add(new Test(term, leaf, type, ordered));

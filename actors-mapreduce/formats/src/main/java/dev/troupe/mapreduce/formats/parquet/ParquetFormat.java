@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Constraints;
 import dev.troupe.mapreduce.task.table.Outline;
@@ -37,9 +38,24 @@ public final class ParquetFormat implements BinaryFormat {
   /** How much of each column a sample of keys gets. */
   private static final int SAMPLED = 3 << 20;
 
+  private final ColumnMapping mapping;
+
+  public ParquetFormat() {
+    this(ColumnMapping.NONE);
+  }
+
+  private ParquetFormat(ColumnMapping mapping) {
+    this.mapping = mapping;
+  }
+
   @Override
   public String name() {
     return PARQUET;
+  }
+
+  @Override
+  public BinaryFormat mapped(ColumnMapping other) {
+    return new ParquetFormat(other);
   }
 
   @Override
@@ -50,7 +66,7 @@ public final class ParquetFormat implements BinaryFormat {
     if (!file.has(end)) {
       return Needs.toSee(end);
     }
-    Footer footer = new Footer(file, split, filter);
+    Footer footer = new Footer(file, split, filter, mapping);
     List<SchemaNode> leaves = footer.schema().leaves(columns);
     List<Range> ranges = new ArrayList<>(List.of(end));
     for (Footer.Group group : footer.groups()) {
@@ -68,16 +84,16 @@ public final class ParquetFormat implements BinaryFormat {
   @Override
   public Rows read(RandomInput file, Split split, Predicate<String> columns, InputFilter filter)
       throws IOException {
-    return new ParquetRows(file, split, columns, filter);
+    return new ParquetRows(file, split, columns, filter, mapping);
   }
 
   @Override
   public Outline outline(RandomInput file, Split split) throws IOException {
-    Footer footer = new Footer(file, split, InputFilter.NONE);
+    Footer footer = new Footer(file, split, InputFilter.NONE, mapping);
     Meaning meaning = footer.metadata().meaning();
     List<Column> columns = new ArrayList<>();
     for (SchemaNode node : footer.schema().children()) {
-      columns.add(Assembly.describe(node, meaning.part(node.name())));
+      columns.add(Assembly.describe(node, meaning.part(node.storedName())));
     }
     List<Column> declared = new ArrayList<>(footer.metadata().declared(columns));
     RangeIndex index = footer.metadata().rangeIndex(ColumnNames.of(columns)).orElse(null);
@@ -104,6 +120,7 @@ public final class ParquetFormat implements BinaryFormat {
             Compression.named(OutputPacking.nameIn(job)),
             TableParameters.writesNanos(parameters),
             TableParameters.writesTimesAsText(parameters),
+            delta ? ColumnMapping.ofOutput(job.parameters()) : ColumnMapping.NONE,
             out);
     DeclaredColumns.note(columns, declared)
         .ifPresent(note -> writer.note(DeclaredColumns.KEY, note));
@@ -116,6 +133,7 @@ public final class ParquetFormat implements BinaryFormat {
   /** A writer as a job has it by default. */
   public static RowWriter writer(List<Column> columns, OutputStream out) throws IOException {
     LibraryLog.quiet();
-    return new ParquetWriter(columns, Compression.named("snappy"), false, true, out);
+    return new ParquetWriter(
+        columns, Compression.named("snappy"), false, true, ColumnMapping.NONE, out);
   }
 }

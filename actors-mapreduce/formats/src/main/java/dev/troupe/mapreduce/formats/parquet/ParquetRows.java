@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.task.batch.RowBatch;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.Rows;
 import java.io.IOException;
@@ -49,17 +50,22 @@ final class ParquetRows implements Rows, RowBatch {
   private int indexInBatch = -1;
   private int batchSize;
 
-  ParquetRows(RandomInput file, Split split, Predicate<String> names, InputFilter filter)
+  ParquetRows(
+      RandomInput file,
+      Split split,
+      Predicate<String> names,
+      InputFilter filter,
+      ColumnMapping mapping)
       throws IOException {
     this.file = file;
-    Footer footer = new Footer(file, split, filter);
+    Footer footer = new Footer(file, split, filter, mapping);
     skippedGroups = footer.skippedGroups();
     SchemaNode schema = footer.schema();
     Assembly assembly = new Assembly(Math.max(1, HEAP / Math.max(1, schema.leaves(names).size())));
     Meaning meaning = footer.metadata().meaning();
     List<ColumnValues> fields = new ArrayList<>();
     for (SchemaNode node : schema.children()) {
-      Meaning own = meaning.part(node.name());
+      Meaning own = meaning.part(node.storedName());
       try {
         fields.add(
             names.test(node.name())
@@ -69,10 +75,13 @@ final class ParquetRows implements Rows, RowBatch {
         throw RefusedColumn.failure(node.name(), e);
       }
     }
-    rangeIndex(footer, names).ifPresent(fields::add);
+    if (mapping.isNone()) {
+      rangeIndex(footer, names).ifPresent(fields::add);
+    }
     leaves = assembly.readers();
     columns = fields.stream().map(ColumnValues::column).toList();
-    declared = footer.metadata().declared(columns);
+    // The note has the names of the day on which the file was written.
+    declared = mapping.isNone() ? footer.metadata().declared(columns) : columns;
     sources = fields.stream().map(ColumnValues::values).toArray(Supplier<?>[]::new);
     int[] wanted =
         IntStream.range(0, columns.size()).filter(i -> names.test(columns.get(i).name())).toArray();

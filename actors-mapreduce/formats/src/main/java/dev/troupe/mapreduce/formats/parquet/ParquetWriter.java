@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.formats.metadata.TextTimes;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.RowWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -60,6 +61,7 @@ final class ParquetWriter implements RowWriter {
       CompressionCodec codec,
       boolean nanos,
       boolean textTimes,
+      ColumnMapping mapping,
       OutputStream out)
       throws IOException {
     this.columns = columns;
@@ -70,10 +72,12 @@ final class ParquetWriter implements RowWriter {
     footer =
         new FileMetaData(1, OutputSchema.of(columns, nanos, textTimes), 0, new ArrayList<>())
             .setCreated_by("troupe version 1.0.0 (build 1)");
-    if (textTimes) {
+    // That note goes by names, and a table with a mapping has such times as strings anyway.
+    if (textTimes && mapping.isNone()) {
       TextTimes.note(columns).ifPresent(text -> note(TextTimes.KEY, text));
     }
     schema = SchemaNode.root(footer.schema);
+    MappedSchema.store(schema, mapping);
     footer.setColumn_orders(
         schema.leaves().map(leaf -> ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())).toList());
     leaves = new LeafWriter[footer.column_orders.size()];
@@ -149,7 +153,7 @@ final class ParquetWriter implements RowWriter {
   }
 
   private void beginLeaves(SchemaNode node, List<String> above) {
-    List<String> path = Stream.concat(above.stream(), Stream.of(node.name())).toList();
+    List<String> path = Stream.concat(above.stream(), Stream.of(node.storedName())).toList();
     if (node.isLeaf()) {
       leaves[node.index()] =
           new LeafWriter(

@@ -13,12 +13,18 @@ import org.apache.parquet.format.SchemaElement;
 /**
  * A group or leaf of a file's schema.
  *
+ * @param name as jobs know it; that of the element is the stored one
  * @param definition the definition level from which it is present
  * @param repetition the repetition level at which it repeats
  * @param index of a leaf among all leaves
  */
 record SchemaNode(
-    SchemaElement element, int definition, int repetition, int index, List<SchemaNode> children) {
+    SchemaElement element,
+    String name,
+    int definition,
+    int repetition,
+    int index,
+    List<SchemaNode> children) {
   static final int DEEPEST = 200;
 
   static SchemaNode root(List<SchemaElement> elements) {
@@ -43,10 +49,20 @@ record SchemaNode(
       children.add(parse(rest, depth + 1, definition, repetition, indexes));
     }
     return new SchemaNode(
-        element, definition, repetition, children.isEmpty() ? indexes.next() : -1, children);
+        element,
+        element.name,
+        definition,
+        repetition,
+        children.isEmpty() ? indexes.next() : -1,
+        children);
   }
 
-  String name() {
+  SchemaNode with(String otherName, List<SchemaNode> otherChildren) {
+    return new SchemaNode(element, otherName, definition, repetition, index, otherChildren);
+  }
+
+  /** The name by which the file's notes know it. */
+  String storedName() {
     return element.name;
   }
 

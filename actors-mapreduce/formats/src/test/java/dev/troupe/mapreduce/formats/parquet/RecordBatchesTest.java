@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.rows.RowReader;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.Rows;
 import java.io.IOException;
@@ -179,7 +180,12 @@ class RecordBatchesTest {
           }
         };
     Rows rows =
-        new ParquetRows(file, FileList.whole(PATH, bytes.length), name -> true, InputFilter.NONE);
+        new ParquetRows(
+            file,
+            FileList.whole(PATH, bytes.length),
+            name -> true,
+            InputFilter.NONE,
+            ColumnMapping.NONE);
     Parameters parameters =
         new Parameters(Map.of(RowFilter.PARAMETER, new RowFilter(List.of(terms)).toParameter()));
     Map<Long, Object> records = new TreeMap<>();

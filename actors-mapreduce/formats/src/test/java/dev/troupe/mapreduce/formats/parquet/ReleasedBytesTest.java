@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -73,7 +74,8 @@ class ReleasedBytesTest {
     var out = new CheckedOutputStream(OutputStream.nullOutputStream(), new CRC32());
     CompressionCodec codec =
         seed % 2 == 0 ? CompressionCodec.SNAPPY : CompressionCodec.UNCOMPRESSED;
-    try (ParquetWriter writer = new ParquetWriter(columns, codec, false, false, out)) {
+    try (ParquetWriter writer =
+        new ParquetWriter(columns, codec, false, false, ColumnMapping.NONE, out)) {
       Spread[] spreads = new Spread[width];
       Object[] row = new Object[width];
       for (int number = 0; number < rows; number++) {
