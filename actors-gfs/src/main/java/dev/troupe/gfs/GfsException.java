@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import java.util.Locale;
+import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What was asked of the file system was not done; the message says what, and why. */
@@ -91,5 +92,12 @@ public final class GfsException extends RuntimeException {
   /** The file or folder that the request was about. */
   public String path() {
     return path;
+  }
+
+  /** Whether the failure of a change is a refusal, and not a wait that has left it in doubt. */
+  @InternalApi
+  public static boolean hadNoEffect(Throwable failure) {
+    return failure instanceof GfsException refused
+        && !Set.of(Refusal.FAILED, Refusal.NOT_YET, Refusal.BUSY).contains(refused.why());
   }
 }

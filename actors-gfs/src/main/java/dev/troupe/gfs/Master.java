@@ -15,6 +15,7 @@ import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import dev.troupe.net.audit.Audit;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -264,6 +265,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     position.require(lastSequenceNumber(context));
     long nanos = setup.clock().monotonicNanos();
     desk = new Desk(setup.settings(), setup.peers(), self, setup.random(), nanos);
+    desk.auditTo(Audit.get(context.getSystem()));
     sinceNanos = nanos;
     upgrade = new Upgrade(setup.settings(), setup.peers(), nanos);
     queue.tell(new BatchQueue.Ready(null, position));

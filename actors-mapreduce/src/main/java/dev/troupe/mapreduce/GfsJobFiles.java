@@ -107,7 +107,7 @@ public final class GfsJobFiles implements JobFiles {
   @Override
   @InternalApi
   public Optional<Login> owner(String job) {
-    return JobOwner.of(job).map(name -> Users.get(system).named(name));
+    return JobOwner.of(job).map(id -> Users.get(system).named(id));
   }
 
   @Override

@@ -21,6 +21,7 @@ import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.coordinator.Coordinator;
 import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.leftover.Cleaner;
+import dev.troupe.mapreduce.owner.JobAudit;
 import dev.troupe.mapreduce.registry.Admission;
 import dev.troupe.mapreduce.registry.Admission.Accept;
 import dev.troupe.mapreduce.registry.Admission.Decision;
@@ -34,13 +35,18 @@ import dev.troupe.mapreduce.registry.KnownWorkers;
 import dev.troupe.mapreduce.registry.RunningPipelines;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import dev.troupe.net.StashGuard;
+import dev.troupe.net.audit.Audit;
+import dev.troupe.net.audit.AuditEvent;
+import dev.troupe.net.audit.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -298,13 +304,20 @@ public final class JobRegistry
       return Effect().none();
     }
     JobAccepted accepted = accept.job();
+    Runnable audit =
+        () ->
+            audit(
+                submit.replyTo(),
+                by -> JobAudit.started(by, submit.job(), VersionMark.remove(submit.spec())));
     if (ChainJob.is(accepted.spec())) {
       return Effect()
           .persist(accepted)
+          .thenRun(audit::run)
           .thenRun(after -> context.getSelf().tell(new ChainAccepted(submit)));
     }
     return Effect()
         .persist(admission.events(state, accepted))
+        .thenRun(audit::run)
         .thenRun(
             after -> {
               coordinators.spawnMissing(after);
@@ -443,6 +456,15 @@ public final class JobRegistry
     if (job != null && !job.killed()) {
       events = JobStatuses.killing(job, clock.wallMillis());
     }
+    if (!events.isEmpty()) {
+      audit(kill.replyTo(), by -> JobAudit.killed(by, kill.job()));
+    }
     return journal(events).thenRun(after -> answers.status(after, kill, kill.job()));
+  }
+
+  /** For the clients of the data port. A node writes the lines of those for whom it asks. */
+  private void audit(Address sender, Function<Origin, AuditEvent> event) {
+    Audit audit = Audit.get(context.getSystem());
+    audit.ofDataPort(sender).map(event).ifPresent(audit::record);
   }
 }

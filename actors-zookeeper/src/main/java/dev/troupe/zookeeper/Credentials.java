@@ -44,9 +44,9 @@ record Credentials(List<Id> ids, boolean admitted) {
     return plus(SaslIds.stored(new Id(Id.SASL, user)), true, superUser);
   }
 
-  /** With a user of the cluster's list, whom ACLs name as one of SASL. */
+  /** With a user of the cluster's list, whom ACLs name by its id, as one of SASL. */
   Credentials plus(Login user) throws Refusal {
-    Credentials named = plus(SaslIds.stored(new Id(Id.SASL, user.name())), true, false);
+    Credentials named = plus(SaslIds.stored(new Id(Id.SASL, user.id())), true, false);
     return user.isAdmin() ? named.plus(Id.SUPER, true, false) : named;
   }
 

@@ -2,6 +2,9 @@ package dev.troupe.frangipani.sftp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.audit.Audit;
+import dev.troupe.net.audit.AuditEvent;
+import dev.troupe.net.audit.Origin;
 import dev.troupe.net.port.SecretFile;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
@@ -35,7 +38,7 @@ final class Logins implements SessionListener {
   /** A client tries all its keys in turn, so a refused key alone is no failed login. */
   private static final Duration AFTER_WRONG_KEY = Duration.ofMillis(100);
 
-  private record Admitted(Optional<Login> user, BooleanSupplier isValid) {}
+  private record Admitted(Optional<Login> user, BooleanSupplier isValid, Audit audit) {}
 
   /** An offer of a key sets it, too. The attempt that succeeds is the last to do so. */
   private static final AttributeKey<Admitted> ADMITTED = new AttributeKey<>();
@@ -62,6 +65,15 @@ final class Logins implements SessionListener {
   /** Empty for a client that may do everything. */
   static Optional<Login> user(SessionContext session) {
     return session.getAttribute(ADMITTED).user();
+  }
+
+  /** Writes the audit log's line for a folder that the session has deleted. */
+  static void deletedFolder(SessionContext session, String path) {
+    Origin origin = Origin.of(user(session), PORT, session.getRemoteAddress());
+    session
+        .getAttribute(ADMITTED)
+        .audit()
+        .record(AuditEvent.folderDeleted(origin, "frangipani", path));
   }
 
   /** Some libraries never try "none", but begin with the password or key that they were given. */
@@ -102,7 +114,7 @@ final class Logins implements SessionListener {
   private boolean admit(Session session, Optional<Login> user, boolean ownCredential) {
     BooleanSupplier isValid =
         () -> user.map(it -> it.maySee("frangipani", "/")).orElse(ownCredential || isOpen());
-    session.setAttribute(ADMITTED, new Admitted(user, isValid));
+    session.setAttribute(ADMITTED, new Admitted(user, isValid, users.audit()));
     return isValid.getAsBoolean();
   }
 

@@ -196,6 +196,7 @@ final class SftpChannel extends SharedSubsystem {
   @Override
   protected void doRemoveDirectory(int id, String path) throws IOException {
     delete(volume.absolute(path), true);
+    Logins.deletedFolder(getServerSession(), volume.absolute(path));
   }
 
   private void delete(String path, boolean directory) throws SftpException {

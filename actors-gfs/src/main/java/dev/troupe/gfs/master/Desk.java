@@ -66,6 +66,7 @@ import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.packs.Packs;
 import dev.troupe.net.Address;
+import dev.troupe.net.audit.Audit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +108,7 @@ public final class Desk {
   private final Snapshots snapshots;
   private final ObjectRequests objects;
   private final Packs packs;
+  private MasterAudit audit = new MasterAudit(new Audit());
 
   /**
    * @param self where chunkservers answer
@@ -138,6 +140,10 @@ public final class Desk {
     this.deletions = new Deletions(settings, servers, locations, garbage, room, sinceNanos);
     this.writers = new Writers(settings, sinceNanos);
     this.copyOnWrite = new CopyOnWrite(settings, servers, locations, self, random);
+  }
+
+  public void auditTo(Audit log) {
+    audit = new MasterAudit(log);
   }
 
   public void take(Turn turn, GfsMessage.ToMaster message) {
@@ -216,6 +222,9 @@ public final class Desk {
               new Refused(request.id(), Refusal.BUSY, "too many requests wait for leases to end"));
         }
         return;
+      }
+      if (!decision.events().isEmpty()) {
+        audit.changing(turn.state().names(), request);
       }
       decision.events().forEach(turn::record);
       decision.events().forEach(event -> lookAgain(turn, event));

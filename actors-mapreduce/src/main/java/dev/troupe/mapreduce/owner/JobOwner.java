@@ -24,7 +24,7 @@ public final class JobOwner {
 
   private JobOwner() {}
 
-  /** Empty for an administrator's job. */
+  /** The owner's {@link Login#id}; empty for an administrator's job. */
   public static Optional<String> of(String job) {
     if (!job.contains(MARK)) {
       return Optional.empty();
@@ -40,7 +40,7 @@ public final class JobOwner {
 
   /** Whether the user may end the job. */
   public static boolean controls(Login user, String job) {
-    return user.isAdmin() || (user.mayWrite(SYSTEM) && of(job).equals(Optional.of(user.name())));
+    return user.isAdmin() || (user.mayWrite(SYSTEM) && of(job).equals(Optional.of(user.id())));
   }
 
   /** The right to read shows everybody's jobs; the right to write alone shows only one's own. */

@@ -76,7 +76,16 @@ record UserPlan(
     } else if (step.live().isPresent()) {
       return step.saved()
           .filter(it -> step.verdict() == Verdict.KEEP && !it.equals(step.live().get()))
-          .map(it -> "the cluster's user of this name differs, and stays as it is");
+          .map(
+              it ->
+                  "the cluster's user of this name differs, and stays as it is"
+                      + (it.id().equals(step.live().get().id())
+                              && !RestoreRules.areOne(
+                                  it, step.live().get(), live.state().withdrawals())
+                          ? "; what the backup's ACLs and owners give to "
+                              + it.id()
+                              + " now holds for that user"
+                          : ""));
     } else if (wish.vouched().contains(step.name())) {
       return Optional.empty();
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
+import dev.troupe.app.audit.AuditClient;
 import dev.troupe.app.backup.Backup;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.backup.FolderSave;
@@ -14,6 +15,8 @@ import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.options.StoreOptions;
+import dev.troupe.net.audit.Action;
+import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.raft.kv.BackupFile.Header;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -25,8 +28,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -101,6 +106,15 @@ final class BackupCommands {
         spec.commandLine().getOut().flush();
       }
       return result.has("failed") ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    /** Before the work, which may be interrupted, or may end the command's own login. */
+    void audit(Action action, Map<String, Object> more) {
+      Map<String, Object> details = new TreeMap<>(more);
+      details.put("file", file.toAbsolutePath().normalize().toString());
+      details.put("only", only.stream().map(Service::role).toList());
+      details.put(AuditEvent.OUTCOME, AuditEvent.BEGUN);
+      new AuditClient(options::localCluster).report(action, details, spec.commandLine().getErr());
     }
 
     /** Tells of a failure after which the command goes on. */
@@ -223,8 +237,10 @@ final class BackupCommands {
       } else if (delete != null) {
         folder.delete(delete);
       } else if (toFolder) {
+        audit(Action.BACKUP, Map.of("all", all));
         folder.save(Optional.ofNullable(keep), force);
       } else {
+        audit(Action.BACKUP, Map.of("all", false));
         saveStore(regularFile(), progress());
       }
     }
@@ -285,6 +301,9 @@ final class BackupCommands {
     @Override
     void work() throws IOException {
       Selection selection = new Selection(path, to == null ? path : to);
+      if (!check) {
+        audit(Action.RESTORE, Map.of("path", path, "to", to == null ? path : to));
+      }
       if (Files.isDirectory(file)) {
         new FolderBackups(this, progress())
             .load(Optional.ofNullable(generation), selection, check, resume, Set.copyOf(addUsers));

@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
       MembersCommand.class,
       UsersCommand.class,
       LoginCommand.class,
+      AuditCommand.class,
       BackupCommands.Save.class,
       BackupCommands.Load.class,
       DemoCommand.class,

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.Json;
@@ -15,7 +14,6 @@ import dev.troupe.app.users.SshKeys;
 import dev.troupe.app.users.UserChange;
 import dev.troupe.app.users.UserChange.Kind;
 import dev.troupe.app.users.UsersClient;
-import dev.troupe.gfs.GfsException;
 import dev.troupe.net.users.AccessKey;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
@@ -25,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,14 +53,26 @@ final class UsersCommand {
       @Mixin RightsOptions rights,
       @Mixin LoginOption login,
       @Option(names = "--ssh-key", paramLabel = "FILE", description = "Public keys for SFTP.")
-          List<Path> keys)
+          List<Path> keys,
+      @Option(
+              names = "--id",
+              paramLabel = "ID",
+              description =
+                  "Continue the removed user who had this id, with that user's jobs and ACLs.")
+          String id)
       throws IOException {
     Credential drawn = Credential.draw(named(name).name());
     List<Verifier> secrets = List.of(Verifier.of(name, drawn.secret()));
     User user = new User(name, rights.admin, rights.rights(), secrets, fingerprints(keys));
-    login.around(options.require(), drawn, () -> change(Kind.ADD, user));
+    Optional<String> wanted =
+        Optional.ofNullable(id).map(it -> checked(() -> user.withId(it)).id());
+    UserChange change = new UserChange(Kind.ADD, List.of(user));
+    login.around(
+        options.require(),
+        drawn,
+        () -> new UsersClient(options.require()).change(change, wanted, this::note));
     print(drawn.text() + "\n");
-    makeFolders(user.rights());
+    new UserFolders(options.require(), this::note).make(user, folder -> true);
   }
 
   @Command(name = "list", description = "Shows the users and their rights.")
@@ -69,7 +80,7 @@ final class UsersCommand {
       @Option(names = "--json", description = "Print one JSON object and nothing else.")
           boolean json)
       throws IOException {
-    List<User> users = UsersClient.parse(new UsersClient(options.require()).export());
+    List<User> users = users();
     print(json ? json(users) + "\n" : table(users));
   }
 
@@ -88,10 +99,15 @@ final class UsersCommand {
   void set(
       @Parameters(paramLabel = "NAME", description = NAME) String name, @Mixin RightsOptions rights)
       throws IOException {
-    change(
-        Kind.SET_RIGHTS,
-        new User(named(name).name(), rights.admin, rights.rights(), List.of(), List.of()));
-    makeFolders(rights.rights());
+    User user = new User(named(name).name(), rights.admin, rights.rights(), List.of(), List.of());
+    List<Right> before =
+        users().stream()
+            .filter(it -> it.name().equals(name))
+            .flatMap(it -> it.rights().stream())
+            .toList();
+    change(Kind.SET_RIGHTS, user);
+    new UserFolders(options.require(), this::note)
+        .make(user, folder -> !before.contains(new Right(GfsService.NAME, folder, true)));
   }
 
   @Command(name = "set-keys", description = "Replaces all SSH keys of a user.")
@@ -147,22 +163,12 @@ final class UsersCommand {
         .change(new UserChange(kind, List.of(user)), spec.commandLine().getErr()::println);
   }
 
-  /** S3 and {@code gfs ls} would refuse a folder that is not there yet. SFTP makes its own. */
-  private void makeFolders(List<Right> rights) {
-    for (Right right : rights) {
-      if (right.write()
-          && right.system().equals(GfsService.NAME)
-          && !right.folder().equals(Right.ROOT)) {
-        try (GfsConnection files = GfsConnection.throughGateway(options.require())) {
-          GfsConnection.await(files.gfs().mkdirs(right.folder()));
-        } catch (GfsException | CommandFailure e) {
-          spec.commandLine()
-              .getErr()
-              .println(
-                  "the right holds, but " + right.folder() + " was not made: " + e.getMessage());
-        }
-      }
-    }
+  private List<User> users() throws IOException {
+    return UsersClient.parse(new UsersClient(options.require()).export());
+  }
+
+  private void note(String text) {
+    spec.commandLine().getErr().println(text);
   }
 
   private void print(String text) {
@@ -196,7 +202,7 @@ final class UsersCommand {
     for (User user : users) {
       rows.add(
           List.of(
-              user.name(),
+              user.tag().isEmpty() ? user.name() : user.name() + " (" + user.id() + ")",
               user.admin() ? "yes" : "-",
               cell(scopes(user, true)),
               cell(scopes(user, false)),
@@ -216,6 +222,7 @@ final class UsersCommand {
     for (User user : users) {
       all.addObject()
           .put("name", user.name())
+          .put("id", user.id())
           .put("admin", user.admin())
           .putPOJO("write", scopes(user, true))
           .putPOJO("read", scopes(user, false))

@@ -177,6 +177,11 @@ public final class CopyCommands {
             "Paths in the cluster; the last one is the file or folder here, or - for output.")
     private List<String> paths;
 
+    @Override
+    boolean isInCluster(String label, boolean isLast) {
+      return !isLast;
+    }
+
     /** The patterns are matched again, so that they and the folders show the same moment. */
     @Override
     Plan<?> plan(RemoteFiles files, List<String> sources, String target) throws IOException {

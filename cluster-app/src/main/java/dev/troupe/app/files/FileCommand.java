@@ -17,9 +17,11 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -38,6 +40,10 @@ public abstract class FileCommand implements Callable<Integer> {
     public boolean json;
 
     public abstract RemoteFiles connect();
+
+    protected PrintWriter err() {
+      return spec.commandLine().getErr();
+    }
 
     /** For a command that changes nothing. */
     public RemoteFiles connectToRead() {
@@ -78,6 +84,7 @@ public abstract class FileCommand implements Callable<Integer> {
   public final Integer call() throws Exception {
     RemoteFiles files = onlyReads() ? group(spec).connectToRead() : group(spec).connect();
     try (files) {
+      resolvePaths(files);
       work(files);
     } catch (IOException | RuntimeException e) {
       return files.explain(e);
@@ -87,6 +94,46 @@ public abstract class FileCommand implements Callable<Integer> {
     }
     spec.commandLine().getOut().flush();
     return status;
+  }
+
+  /** Whether a word of a list of paths names something in the cluster, and not on this machine. */
+  boolean isInCluster(String label, boolean isLast) {
+    return label.equals("PATH") || label.equals("COPY") || (label.equals("FILE") && isLast);
+  }
+
+  /** One word's path in the cluster. */
+  String resolve(RemoteFiles files, String path) {
+    return files.resolve(path);
+  }
+
+  /**
+   * Replaces the arguments that name paths in the cluster, so that no command can forget one. Their
+   * labels in the help tell them.
+   */
+  private void resolvePaths(RemoteFiles files) {
+    ParseResult parsed = spec.commandLine().getParseResult();
+    for (ArgSpec argument : spec.args()) {
+      String label = argument.paramLabel();
+      Object value = argument.getValue();
+      if (!parsed.matchedArgs().contains(argument)) {
+        if (label.equals("PATH") && "/".equals(value)) {
+          argument.setValue(files.defaultFolder());
+        } else if (label.equals("PATH") && List.of("/").equals(value)) {
+          argument.setValue(List.of(files.defaultFolder()));
+        }
+      } else if (value instanceof String path && argument.paramLabel().matches("PATH|COPY")) {
+        argument.setValue(resolve(files, path));
+      } else if (value instanceof List<?> words
+          && argument.isPositional()
+          && argument.auxiliaryTypes()[0] == String.class) {
+        List<String> paths = new ArrayList<>();
+        for (Object word : words) {
+          boolean inCluster = isInCluster(label, paths.size() == words.size() - 1);
+          paths.add(inCluster ? resolve(files, (String) word) : (String) word);
+        }
+        argument.setValue(paths);
+      }
+    }
   }
 
   private static Group group(CommandSpec command) {

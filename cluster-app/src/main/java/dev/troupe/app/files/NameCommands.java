@@ -38,7 +38,7 @@ public final class NameCommands {
     @Parameters(
         paramLabel = "PATH",
         arity = "0..*",
-        description = "Folders, or files (default: /).")
+        description = "Folders, or files (default: /, or with a login your home folder).")
     private List<String> paths = List.of("/");
 
     @Option(
@@ -182,6 +182,17 @@ public final class NameCommands {
         }
         delete(files, checked, progress);
       }
+    }
+
+    /** As in a shell, a stray dot must not take the whole home folder. */
+    @Override
+    String resolve(RemoteFiles files, String path) {
+      String resolved = files.resolve(path);
+      if (!resolved.equals(path) && isNameless(path)) {
+        throw CommandFailure.usage(
+            path + ": '.' and '..' cannot be deleted; if you mean " + resolved + ", name that");
+      }
+      return resolved;
     }
 
     /** Returns how many of the matches it has deleted, or has checked for later. */

@@ -32,6 +32,16 @@ public interface RemoteFiles extends AutoCloseable {
     return look.run();
   }
 
+  /** The path that the user means by a word of the command line. */
+  default String resolve(String path) {
+    return path;
+  }
+
+  /** The folder that a command without a path shows. */
+  default String defaultFolder() {
+    return "/";
+  }
+
   /** A pattern that matches nothing is a failure, unless it may be missing. */
   List<String> matching(String pattern, boolean mayBeMissing) throws IOException;
 

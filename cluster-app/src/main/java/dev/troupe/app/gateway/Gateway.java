@@ -6,6 +6,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.http.LongCalls;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobRefusedException;
+import dev.troupe.net.audit.Origin;
 import dev.troupe.net.users.Login;
 import java.io.IOException;
 import java.util.Map;
@@ -120,6 +121,11 @@ public final class Gateway implements AutoCloseable {
 
     public Login user() {
       return user;
+    }
+
+    /** The user and her address, for the audit log. */
+    public Origin origin() {
+      return call.origin();
     }
 
     public ByteString bytes() {

@@ -174,7 +174,8 @@ public final class GatewayClient {
         if (lacking == among.size()) {
           throw new CommandFailure(
               ExitCode.FAILED,
-              "no voter serves " + role + " to logins; upgrade them, or give them that role");
+              "no voter serves " + role + " to logins; upgrade them, or give them that role",
+              e.getCause());
         } else if (status == 403) {
           throw new CommandFailure(
               ExitCode.FAILED, "the cluster refuses this login: " + e.getMessage());

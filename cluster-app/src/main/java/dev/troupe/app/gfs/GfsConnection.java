@@ -37,6 +37,10 @@ public final class GfsConnection implements AutoCloseable {
   private final Supplier<CommandLane> lane;
   private final Gfs gfs;
   private final Optional<BorrowedGfs> borrowed;
+
+  /** Null until a path needs it. */
+  private Home home;
+
   private final Fallback<ActorSystem<?>> streams =
       new Fallback<>(() -> CommandLane.start(GfsService.NAME));
 
@@ -119,6 +123,33 @@ public final class GfsConnection implements AutoCloseable {
     ClientSettings settings = ClientSettings.of(system().settings().config());
     return Gfs.connect(
         system(), new GfsClientWorld(network(), NodeClock.system(), random, settings, nodes()));
+  }
+
+  /** With a login, a relative path begins at the user's {@link Home}. Otherwise GFS refuses it. */
+  @InternalApi
+  public String resolve(String path) {
+    return Home.isRelative(path) ? home().map(it -> it.resolve(path)).orElse(path) : path;
+  }
+
+  /** The folder that a command without a path shows. */
+  @InternalApi
+  public String defaultFolder() {
+    return home().map(Home::orRoot).orElse("/");
+  }
+
+  private Optional<Home> home() {
+    if (home == null && gfs instanceof RemoteGfs remote) {
+      home = remote.home();
+    }
+    return Optional.ofNullable(home);
+  }
+
+  /** Fails with a {@link GfsException} if the command's login may not write the path. */
+  @InternalApi
+  public void requireWritable(String path) {
+    if (gfs instanceof RemoteGfs remote) {
+      remote.requireWritable(path);
+    }
   }
 
   /** The file system. */

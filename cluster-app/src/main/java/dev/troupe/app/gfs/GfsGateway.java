@@ -11,12 +11,16 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.gfs.common.GfsAudit;
 import dev.troupe.gfs.common.SharedName;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.rights.ConfinedGfs;
 import dev.troupe.gfs.rights.FileIds;
+import dev.troupe.gfs.rights.PathRights;
 import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import dev.troupe.mapreduce.owner.OwnerRights;
+import dev.troupe.net.audit.Audit;
+import dev.troupe.net.users.Login;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -44,11 +48,13 @@ final class GfsGateway implements AutoCloseable {
 
   private final GfsNode node;
   private final Gateway gateway;
+  private final Audit audit;
   private final UploadSessions uploads;
   private final Supplier<FileIds> ids = new Once<>(() -> FileIds.recent(RECENT_IDS));
 
   GfsGateway(NodeContext context, GfsNode node) {
     this.node = node;
+    this.audit = Audit.get(context.system());
     this.gateway = new Gateway(context, GfsService.NAME);
     this.uploads = new UploadSessions(context.system());
     // With the small windows of a port, which bound an upload's memory.
@@ -75,6 +81,8 @@ final class GfsGateway implements AutoCloseable {
   }
 
   private void addReads() {
+    gateway.on("home", in -> CompletableFuture.completedFuture(home(in.user())));
+    gateway.on("may-write", GfsGateway::mayWrite);
     gateway.on("stat", in -> files(in).stat(in.text(0)));
     gateway.on("stat-by-id", this::file);
     gateway.on("list", in -> files(in).list(in.text(0), in.text(1), in.count(2, PAGE)));
@@ -103,16 +111,33 @@ final class GfsGateway implements AutoCloseable {
                             in.await(file(in)), in.count(2, Integer.MAX_VALUE), in.number(3)))));
   }
 
+  private static Home home(Login user) {
+    return Home.of(user.name(), user.rightsTo(GfsService.NAME), user.mayRead(GfsService.NAME));
+  }
+
+  private static CompletionStage<Done> mayWrite(Request in) {
+    return new OwnerRights(in.user(), Optional.empty())
+        .refusal(PathRights.Use.WRITE, in.text(0))
+        .map(CompletableFuture::<Done>failedFuture)
+        .orElse(CompletableFuture.completedFuture(Done.done()));
+  }
+
   private void addChanges() {
     onChange("mkdirs", (gfs, in) -> gfs.mkdirs(in.text(1)));
-    onChange("delete", (gfs, in) -> gfs.delete(in.text(1), in.flag(2)));
-    onChange("delete-for-good", (gfs, in) -> gfs.deleteForGood(in.text(1), in.flag(2)));
+    onDeletion("delete", "delete", (gfs, in) -> gfs.delete(in.text(1), in.flag(2)));
+    onDeletion(
+        "delete-for-good", "deleteForGood", (gfs, in) -> gfs.deleteForGood(in.text(1), in.flag(2)));
     onChange("rename", (gfs, in) -> gfs.rename(in.text(1), in.text(2), in.flag(3)));
     onChange("undelete", (gfs, in) -> gfs.undelete(in.text(1), in.text(2)));
     onChange("undelete-one", (gfs, in) -> gfs.undelete(in.get(1, DeletedFile.class), in.text(2)));
-    onChange("purge", (gfs, in) -> gfs.purge(in.text(1)));
+    onDeletion("purge", "purge", (gfs, in) -> gfs.purge(in.text(1)));
     onChange("snapshot", (gfs, in) -> gfs.snapshot(in.text(1), in.text(2)));
-    onChange("merge", (gfs, in) -> gfs.merge(in.get(1, FolderMerge.class)));
+    onChange(
+        "merge",
+        (gfs, in) -> {
+          FolderMerge merge = in.get(1, FolderMerge.class);
+          return GfsAudit.merging(audit, in.origin(), merge, gfs.merge(merge));
+        });
     onChange(
         "set-replication",
         (gfs, in) -> gfs.setReplication(in.text(1), in.count(2, Integer.MAX_VALUE)));
@@ -121,6 +146,15 @@ final class GfsGateway implements AutoCloseable {
 
   private void onChange(String name, BiFunction<Gfs, Request, CompletionStage<?>> change) {
     gateway.onRequest(name, in -> change(in, gfs -> change.apply(gfs, in)));
+  }
+
+  private void onDeletion(
+      String name, String method, BiFunction<Gfs, Request, CompletionStage<?>> change) {
+    onChange(
+        name,
+        (gfs, in) ->
+            new DeletionAudit(audit, in.origin(), files(in))
+                .around(method, () -> in.text(1), () -> change.apply(gfs, in)));
   }
 
   private void change(Request in, Function<Gfs, CompletionStage<?>> change) throws IOException {

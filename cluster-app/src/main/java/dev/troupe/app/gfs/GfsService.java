@@ -23,6 +23,7 @@ import dev.troupe.gfs.cluster.ChunkHandover;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import dev.troupe.net.Address;
+import dev.troupe.net.audit.Audit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -92,7 +93,8 @@ public final class GfsService implements DeclaredService {
     GfsNode gfs = GfsNode.get(node.system());
     RetiringNodes retiring = RetiringNodes.of(node.system());
     gfs.onMasterStatus(now -> retiring.set(now.retiring().stream().map(Retirement::node).toList()));
-    ClusterNode.get(node.system()).atStop(GfsSocket.open(node.settings(), gfs));
+    ClusterNode.get(node.system())
+        .atStop(GfsSocket.open(node.settings(), gfs, Audit.get(node.system())));
     return new GfsPart(node, gfs, WebHdfsPort.open(node, gfs));
   }
 

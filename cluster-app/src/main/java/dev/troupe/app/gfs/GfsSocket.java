@@ -6,6 +6,8 @@ import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.common.SharedName;
+import dev.troupe.net.audit.Audit;
+import dev.troupe.net.audit.Origin;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,19 +51,23 @@ final class GfsSocket {
     return CHANGES.contains(call.method().getName());
   }
 
-  static NodeSocket open(NodeSettings node, GfsNode gfs) {
+  static NodeSocket open(NodeSettings node, GfsNode gfs, Audit audit) {
     return NodeSocket.open(
         path(node.data(), node.name(), node.httpPort()),
         MOST_CONNECTIONS,
         Gfs.class,
-        call -> serve(call, gfs));
+        call -> serve(call, gfs, audit));
   }
 
-  private static CompletionStage<?> serve(Call call, GfsNode gfs) {
+  private static CompletionStage<?> serve(Call call, GfsNode gfs, Audit audit) {
     if (isRepeatable(call)) {
       return (CompletionStage<?>) call.on(gfs.client());
     } else if (isChange(call) && gfs.mastersKnowClientsByName()) {
-      return changeOnce(call, gfs::connectNamedBy);
+      return new DeletionAudit(audit, Origin.SOCKET, gfs.client())
+          .around(
+              call.method().getName(),
+              () -> (String) call.arguments().get(0),
+              () -> changeOnce(call, gfs::connectNamedBy));
     }
     return CompletableFuture.failedFuture(
         new UnsupportedOperationException(call.method().getName()));

@@ -63,7 +63,7 @@ final class UploadSessions {
             .run(system);
     long number = random.nextLong();
     Session session =
-        new Session(user.name(), running.first(), running.second().toCompletableFuture());
+        new Session(user.id(), running.first(), running.second().toCompletableFuture());
     sessions.put(number, session);
     var unused = session.file().whenComplete((status, failure) -> release(number, failure != null));
     return session.file().isCompletedExceptionally()
@@ -109,7 +109,7 @@ final class UploadSessions {
 
   private Session find(Login user, long number) {
     Session session = sessions.get(number);
-    if (session == null || !session.user().equals(user.name())) {
+    if (session == null || !session.user().equals(user.id())) {
       throw new GfsException(
           Refusal.STALE, "the upload", "its node has restarted, or has waited too long for it");
     }

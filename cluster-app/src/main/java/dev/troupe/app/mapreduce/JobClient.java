@@ -130,6 +130,15 @@ public final class JobClient implements AutoCloseable {
     return remote.flatMap(it -> it.jobs().owner());
   }
 
+  /** With a login, a relative path begins at the user's home folder. */
+  public String resolve(String path) {
+    return remote.map(it -> it.files().resolve(path)).orElse(path);
+  }
+
+  void requireWritable(String output) {
+    remote.ifPresent(it -> it.files().requireWritable(output));
+  }
+
   private Object route(Call call) {
     if (remote.isPresent() && call.method().getDeclaringClass().isInstance(remote.get().jobs())) {
       return call.on(remote.get().jobs());

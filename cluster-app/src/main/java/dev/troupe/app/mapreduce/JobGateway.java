@@ -11,11 +11,13 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.net.audit.Audit;
 import dev.troupe.net.users.Login;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 
@@ -29,10 +31,12 @@ final class JobGateway {
 
   static Gateway open(NodeContext context, MapReduceNode node) {
     Gateway gateway = new Gateway(context, MapReduceService.NAME);
+    Function<Request, AuditedJobs> audited =
+        in -> new AuditedJobs(Audit.get(context.system()), in.origin(), node.client());
     gateway.on("owner", in -> CompletableFuture.completedFuture(owner(in.user()).orElse("")));
-    gateway.on("submit", in -> node.client().submit(own(in), in.get(1, JobSpec.class)));
+    gateway.on("submit", in -> audited.apply(in).submit(own(in), in.get(1, JobSpec.class)));
     gateway.on("status", in -> node.client().status(seen(in.user(), in.text(0))));
-    gateway.on("kill", in -> node.client().kill(controlled(in.user(), in.text(0))));
+    gateway.on("kill", in -> audited.apply(in).kill(controlled(in.user(), in.text(0))));
     gateway.on("list", in -> list(node, in.user()));
     gateway.on(
         "logs",
@@ -51,7 +55,7 @@ final class JobGateway {
           false,
           user.name() + " may not run jobs; an administrator allows that with --write mapreduce");
     }
-    return user.isAdmin() ? Optional.empty() : Optional.of(user.name());
+    return user.isAdmin() ? Optional.empty() : Optional.of(user.id());
   }
 
   /** Only a chain's driver begins its steps. */

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.PipelineStage;
+import dev.troupe.net.users.User;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class JobJson {
         .put(
             "ended",
             job.endedMillis() == 0 ? null : Instant.ofEpochMilli(job.endedMillis()).toString());
-    JobOwner.of(job.job()).ifPresent(user -> json.put("user", user));
+    JobOwner.of(job.job()).ifPresent(id -> json.put("user", User.nameIn(id)).put("userId", id));
     ChainJob.chainOf(job.job()).ifPresent(chain -> json.put("chain", chain));
     Optional.ofNullable(job.counters().get(CommitNotes.VERSION))
         .ifPresent(version -> json.put("version", version));

@@ -162,6 +162,8 @@ public final class JobStart {
       Map<String, String> parameters,
       JobSubmission.Watch watch)
       throws InterruptedException {
+    // The registry sees only the steps, which write to the chain's own folder.
+    client.requireWritable(request.output());
     try {
       return submission(request, loader, sideFiles)
           .run(chain, request.inputs(), request.output(), parameters, watch);

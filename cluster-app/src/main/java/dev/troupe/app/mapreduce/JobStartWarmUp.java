@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.cluster.PrivateJobs;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.child.ClassPath;
+import dev.troupe.net.audit.Audit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,8 @@ public final class JobStartWarmUp {
     new MapReduceConnection(GfsConnection.open(cluster), List.of(), List.of()).close();
     try (PrivateJobs jobs = new PrivateJobs(node)) {
       NodeSocket socket =
-          JobSocket.open(place.data(), place.name(), place.http(), jobs.files(), jobs::client);
+          JobSocket.open(
+              place.data(), place.name(), place.http(), jobs.files(), jobs::client, new Audit());
       try (socket;
           JobClient reached = JobClient.throughNode(cluster).orElse(null)) {
         if (reached != null) { // a long path takes no socket

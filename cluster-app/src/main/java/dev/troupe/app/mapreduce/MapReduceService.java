@@ -15,6 +15,7 @@ import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
 import dev.troupe.mapreduce.task.child.ChildSettings;
 import dev.troupe.mapreduce.task.sandbox.SandboxSettings;
 import dev.troupe.mapreduce.worker.TaskLogFolder;
+import dev.troupe.net.audit.Audit;
 import dev.troupe.net.users.Users;
 import java.util.Optional;
 
@@ -82,7 +83,8 @@ public final class MapReduceService implements DeclaredService {
             node.settings().name(),
             node.settings().httpPort(),
             files,
-            started::client),
+            started::client,
+            Audit.get(node.system())),
         node.system().settings().config().getInt("troupe.mapreduce.waiting-jobs"),
         JobGateway.open(node, started),
         Users.get(node.system()));

@@ -73,6 +73,7 @@ public final class NodeProcess {
     try {
       MonitoringSettings.of(config, settings);
       AdminPort.number(config, settings);
+      NodeSystem.auditSettings(config);
       NodeConfig.checkParts(NodeConfig.complete(config, settings));
     } catch (BadSetting e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);

@@ -1,6 +1,8 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.audit.AuditLog;
+import dev.troupe.app.audit.AuditSettings;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.node.formation.ClusterFormation;
 import dev.troupe.app.node.http.NodeHttp;
@@ -72,6 +74,7 @@ public final class NodeSystem {
     NodeServices services = null;
     try {
       RemotingStopLimit.set(system, RemotingStopLimit.LIMIT);
+      AuditLog.start(system, settings.name(), settings.data(), auditSettings(config));
       var users = ClusterUsers.start(system, new UserPeers(system, settings), settings.data());
       ClusterFormation.start(system, settings);
       var changes = RaftWatcher.start(system, metrics.registry(), InstantSource.system());
@@ -86,6 +89,13 @@ public final class NodeSystem {
       awaitEnd(system, settings.stopLimit());
       throw e;
     }
+  }
+
+  static AuditSettings auditSettings(Config config) {
+    SettingsReader in = new SettingsReader(config);
+    return new AuditSettings(
+        in.integer("audit.files", 2, 1_000),
+        in.bytes("audit.file-size", AuditSettings.LEAST_FILE_BYTES));
   }
 
   /** The ActorSystem, for tests and for services. */

@@ -7,6 +7,10 @@ import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.cluster.Directory;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.audit.Action;
+import dev.troupe.net.audit.Audit;
+import dev.troupe.net.audit.AuditEvent;
+import dev.troupe.net.audit.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +52,8 @@ public final class NonVoterList implements Extension {
           Config config = system.settings().config();
           return new NonVoterList(
               Path.of(config.getString(NodeSettings.SECTION + ".data")),
-              name -> StoreHandover.holdsKeys(system, name));
+              name -> StoreHandover.holdsKeys(system, name),
+              Audit.get(system));
         }
       };
 
@@ -75,6 +80,7 @@ public final class NonVoterList implements Extension {
   public record Entries(List<Entry> all) implements KryoMessage {}
 
   private final Path file;
+  private final Audit audit;
   private final Predicate<String> holdsKeys;
   private final SortedMap<String, Entry> entries = new TreeMap<>();
   private boolean unsaved;
@@ -84,6 +90,11 @@ public final class NonVoterList implements Extension {
   }
 
   NonVoterList(Path data, Predicate<String> holdsKeys) {
+    this(data, holdsKeys, new Audit());
+  }
+
+  private NonVoterList(Path data, Predicate<String> holdsKeys, Audit audit) {
+    this.audit = audit;
     this.holdsKeys = holdsKeys;
     file = data.resolve(FILE);
     try {
@@ -140,6 +151,10 @@ public final class NonVoterList implements Extension {
     Entry now = new Entry(name, address, all, false, before == null ? 0 : before.version());
     if (before == null ? now.holdsData() : !before.removed() && !now.equals(before)) {
       change(now, false);
+      if (before == null) {
+        Origin node = new Origin("", "cluster", address.replaceAll(".*@|:\\d+$", ""));
+        audit.record(AuditEvent.of(Action.MEMBER_JOIN, node).with("member", name));
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.users.UsersClient;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.typed.RaftBehavior;
 import dev.troupe.raft.typed.RaftRef;
@@ -29,6 +30,8 @@ final class UserGroup implements Extension, NodeService.Running {
   private final CompletableFuture<NodeContext> node = new CompletableFuture<>();
   private volatile Optional<RoleGroup> voting = Optional.empty();
 
+  private volatile UpgradedMembers withIds;
+
   private UserGroup(ActorSystem<?> system) {
     this.system = system;
   }
@@ -50,6 +53,13 @@ final class UserGroup implements Extension, NodeService.Running {
   private RaftRef start(NodeContext here, RaftBehavior<?> behavior) {
     try {
       RoleGroup group = new RoleGroup(system, here.settings(), here.cluster(), RoleVoters.USERS);
+      withIds =
+          new UpgradedMembers(
+              here.settings().name(),
+              here.settings().data(),
+              UsersClient.NAME,
+              UsersClient.KNOWS_IDS);
+      withIds.follow(system, group);
       voting = Optional.of(group);
       return behavior.connect(system, group.start(behavior.stateMachine(system)));
     } catch (IOException | RuntimeException e) {
@@ -73,6 +83,7 @@ final class UserGroup implements Extension, NodeService.Running {
                 "leader",
                 "this node has no vote in their group",
                 "they cannot be changed; start a majority of the voters");
+    withIds.tell(status.details());
     return CompletableFuture.completedFuture(
         needsNoVote(groups) ? new ServiceStatus(Optional.empty(), status.details()) : status);
   }
@@ -88,5 +99,6 @@ final class UserGroup implements Extension, NodeService.Running {
   @Override
   public void close() {
     voting.ifPresent(RoleGroup::close);
+    voting.ifPresent(started -> withIds.close());
   }
 }

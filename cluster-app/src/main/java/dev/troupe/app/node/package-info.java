@@ -12,9 +12,10 @@
  *       store.groups} list the first voters of those groups. {@code store.joined} marks an added
  *       node, and {@code store.former} lists the voters that have left.
  *   <li>{@code store.revision-N} and {@code zookeeper.longWrites} mark that all members understand
- *       newer commands, or writes of over 1 MiB.
- *   <li>{@code craq.secret}, {@code aurora.secret}, {@code vm.secret} and {@code sftp-keys.secret}
- *       admit commands.
+ *       newer commands, or writes of over 1 MiB. {@code users.user-ids} marks that all voters keep
+ *       the ids of users.
+ *   <li>{@code craq.secret}, {@code aurora.secret}, {@code vm.secret}, {@code audit.secret} and
+ *       {@code sftp-keys.secret} admit commands.
  *   <li>{@code node.user} has the login of local commands. {@code users.new-journal} marks a
  *       journal that may be younger than the first user.
  *   <li>A voter has {@code voter-id}, by which other nodes recognise their cluster, and {@code

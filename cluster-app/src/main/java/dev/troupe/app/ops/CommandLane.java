@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
+import dev.troupe.net.audit.Audit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
           "pekko.actor.serializers",
           "pekko.actor.serialization-bindings",
           "pekko.library-extensions");
+
+  private static final int LONGEST_USER = 32;
 
   /**
    * The library of settings keeps the defaults of one class loader at a time. So tests that run
@@ -74,10 +77,21 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
     CompletableFuture<Config> config = CompletableFuture.supplyAsync(() -> config(role));
     CommandUser.requireAdministrator(cluster);
     List<Address> nodes = LaneNodes.of(cluster, role, actor);
-    LaneSettings plain = LaneSettings.client("client-" + UUID.randomUUID());
+    LaneSettings plain = LaneSettings.client(name(cluster));
     LaneSettings self = LaneNodes.tls(cluster).map(plain::withTls).orElse(plain);
     ActorSystem<Void> system = start(config.join());
     return new CommandLane(system, DataLane.open(system, self), nodes);
+  }
+
+  /** It tells the audit log whose command this is. */
+  private static String name(KnownCluster cluster) {
+    String drawn = "client-" + UUID.randomUUID();
+    return cluster.places().stream()
+        .findFirst()
+        .flatMap(CommandUser::of)
+        .map(user -> user.substring(0, Math.min(user.indexOf(':'), LONGEST_USER)))
+        .map(user -> Audit.clientName(drawn, user))
+        .orElse(drawn);
   }
 
   /** Starts only the ActorSystem, for a command that needs it for streams. */

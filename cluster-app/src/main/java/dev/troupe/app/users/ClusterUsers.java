@@ -4,6 +4,9 @@ import dev.troupe.app.users.UserProtocol.ChangeUsers;
 import dev.troupe.app.users.UserProtocol.GroupExists;
 import dev.troupe.app.users.UserProtocol.ListUsers;
 import dev.troupe.journal.TroupeJournal;
+import dev.troupe.net.audit.Audit;
+import dev.troupe.net.audit.AuditEvent;
+import dev.troupe.net.audit.Origin;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
@@ -46,12 +49,30 @@ public final class ClusterUsers {
   public record Nodes(SortedMap<String, String> present, List<String> missing) {}
 
   /**
+   * The nodes that may be of an earlier release, with the reasons.
+   *
+   * @param withoutWithdrawals the voters that may not know all kinds of changes
+   * @param withoutIds the nodes that may drop a user's tag
+   */
+  public record Older(List<String> withoutWithdrawals, List<String> withoutIds) {}
+
+  /**
    * The result of a change.
    *
    * @param users the names of those that it has added or changed
    * @param missing the nodes that may not have it yet, with the reasons
+   * @param notes what else the administrator should know
    */
-  public record Changed(List<String> users, boolean first, List<String> missing) {}
+  public record Changed(
+      List<String> users, boolean first, List<String> missing, List<String> notes) {
+    Changed(List<String> users, boolean first, List<String> missing) {
+      this(users, first, missing, List.of());
+    }
+
+    Changed with(List<String> others) {
+      return new Changed(users, first, missing, others);
+    }
+  }
 
   /** Too few nodes have answered. */
   public static final class TooFewNodes extends RuntimeException {
@@ -124,7 +145,7 @@ public final class ClusterUsers {
 
   /** All users, with every acknowledged change. Fails with {@link TooFewNodes}. */
   public CompletionStage<List<User>> list() {
-    return read().thenApply(UserList::users);
+    return read("").thenApply(UserList::users);
   }
 
   /**
@@ -134,40 +155,61 @@ public final class ClusterUsers {
    */
   public CompletionStage<LiveUsers> live(Optional<Path> authority) {
     long made = seedFile.made(authority).getEpochSecond();
-    return read().thenApply(it -> new LiveUsers(it.id(), it.state(), it.isSeed() ? made : 0));
+    return read("").thenApply(it -> new LiveUsers(it.id(), it.state(), it.isSeed() ? made : 0));
   }
 
-  private CompletionStage<UserList> read() {
+  private CompletionStage<UserList> read(String effect) {
     CompletableFuture<UserList> result = new CompletableFuture<>();
     actor.tell(new ListUsers(result));
     Runnable giveUp = () -> result.completeExceptionally(TooFewNodes.noMajority(""));
     system.scheduler().scheduleOnce(LIST_LIMIT, giveUp, system.executionContext());
-    return result;
+    return result.exceptionally(
+        failure -> {
+          throw new TooFewNodes(failure.getMessage() + effect);
+        });
   }
 
   /**
    * Carries out the JSON of a {@link UserChange}. Fails with {@link TooFewNodes}, or with an {@link
    * IllegalStateException} if the list does not allow it.
    *
-   * @param notUpgraded the voters that may not know all kinds of changes, with the reasons
-   * @param by who asks, for the log
+   * @param id of an earlier user, whom an added one is to continue
    */
   public CompletionStage<Changed> change(
-      String json, Nodes nodes, List<String> notUpgraded, String by) {
+      String json, Optional<String> id, Nodes nodes, Older older, Origin by) {
     UserChange change = UserJson.read(json, UserChange.class);
     List<String> names = change.users().stream().map(User::name).toList();
-    LOG.info("{} asks to change users: {} {}", by, change.kind(), names);
-    if (change.kind() == UserChange.Kind.REPLACE && !notUpgraded.isEmpty()) {
+    String who = by.user().isEmpty() ? "the node's account" : by.user();
+    LOG.info("{} asks to change users: {} {}", who, change.kind(), names);
+    if (change.kind() == UserChange.Kind.REPLACE && !older.withoutWithdrawals().isEmpty()) {
       throw new TooFewNodes(
           "the backup knows of access that was withdrawn, and ending it needs every voter, but "
-              + String.join(", ", notUpgraded)
+              + String.join(", ", older.withoutWithdrawals())
               + "; the users are unchanged");
-    } else if (change.kind() == UserChange.Kind.RESTORE && change.basis() == 0) {
-      return read()
-          .thenAccept(list -> requireOnlyNew(list, change))
-          .thenCompose(checked -> commit(change, nodes));
+    } else if (change.kind() != UserChange.Kind.ADD && !change.kind().isOfRestore()) {
+      return commit(change, nodes, by);
     }
-    return commit(change, nodes);
+    return read(UserChanger.UNCHANGED)
+        .thenCompose(list -> commit(checked(list, change, id, older), nodes, by));
+  }
+
+  private static UserChange checked(
+      UserList list, UserChange given, Optional<String> id, Older older) {
+    if (given.kind() == UserChange.Kind.RESTORE && given.basis() == 0) {
+      requireOnlyNew(list, given);
+    }
+    boolean allKeepTags = older.withoutIds().isEmpty();
+    UserChange change = IdRules.withIds(list, given, id, new SecureRandom().nextInt(), allKeepTags);
+    for (User user : change.users()) {
+      if (!allKeepTags && !user.tag().isEmpty()) {
+        UserRules.decide(list, change, list.id()); // that the user exists is the better answer
+        throw new TooFewNodes(
+            "the name %s was used before, and only upgraded nodes can tell the two users apart, but %s%s"
+                .formatted(
+                    user.name(), String.join(", ", older.withoutIds()), UserChanger.UNCHANGED));
+      }
+    }
+    return change;
   }
 
   /** The command of release 60466c04 sends all users of its backup. */
@@ -181,9 +223,33 @@ public final class ClusterUsers {
     }
   }
 
-  private CompletionStage<Changed> commit(UserChange change, Nodes nodes) {
+  private CompletionStage<Changed> commit(UserChange change, Nodes nodes, Origin by) {
     CompletableFuture<Changed> result = new CompletableFuture<>();
     actor.tell(new ChangeUsers(change, nodes, result));
-    return result;
+    return result
+        .whenCompleteAsync(
+            (changed, failure) -> record(change, by, failure),
+            system.dispatchers().lookup(DispatcherSelector.blocking()))
+        .thenApply(changed -> changed.with(notes(change)));
+  }
+
+  private static List<String> notes(UserChange change) {
+    return change.users().stream()
+        .filter(user -> change.kind() == UserChange.Kind.ADD && !user.tag().isEmpty())
+        .map(
+            user ->
+                "an earlier user may have had the name %s, so this one has the id %s, and none of that user's jobs; ACLs must name it as sasl:%<s. Folders keep their files, also in Frangipani"
+                    .formatted(user.name(), user.id()))
+        .toList();
+  }
+
+  private void record(UserChange change, Origin by, Throwable failure) {
+    if (failure == null || String.valueOf(failure.getMessage()).endsWith(UserChanger.IN_DOUBT)) {
+      for (User user : change.users()) {
+        AuditEvent event = UserAudit.event(change.kind(), user, by);
+        Audit.get(system)
+            .record(failure == null ? event : event.with(AuditEvent.OUTCOME, AuditEvent.UNKNOWN));
+      }
+    }
   }
 }

@@ -89,11 +89,13 @@ public final class RestoreRules {
     return new Step(user.name(), verdict, Optional.empty(), Optional.of(user), next);
   }
 
+  /** Two ids are two persons. One may take the place of the other, but they share no secrets. */
   private Step present(User user, Optional<User> ofBackup) {
     Optional<User> next =
         ofBackup
             .filter(it -> areOne(user, it, ended))
-            .map(it -> merged(user, it))
+            .filter(it -> it.tag().equals(user.tag()) || valid(user).isEmpty())
+            .map(it -> merged(user, it).map(both -> both.withTag(it.tag())))
             .orElseGet(() -> with(user, valid(user)));
     Verdict verdict =
         next.isEmpty() ? Verdict.REMOVE : next.get().equals(user) ? Verdict.KEEP : Verdict.CHANGE;
@@ -141,6 +143,8 @@ public final class RestoreRules {
   private static Optional<User> with(User user, List<Verifier> secrets) {
     return secrets.isEmpty()
         ? Optional.empty()
-        : Optional.of(new User(user.name(), user.admin(), user.rights(), secrets, user.sshKeys()));
+        : Optional.of(
+            new User(
+                user.name(), user.admin(), user.rights(), secrets, user.sshKeys(), user.tag()));
   }
 }

@@ -32,7 +32,8 @@ final class UserChanger {
   /** Includes the start of the group's members, and their first election. */
   private static final Duration FOUNDING_LIMIT = Duration.ofSeconds(20);
 
-  private static final String UNCHANGED = "; nothing was changed";
+  static final String UNCHANGED = "; nothing was changed";
+  static final String IN_DOUBT = "; the change may still take effect";
 
   private enum Timeout implements UserProtocol {
     INSTANCE
@@ -86,10 +87,7 @@ final class UserChanger {
   /** Reads first, since a leader without a majority would leave the change in doubt. */
   private Behavior<UserProtocol> committing() {
     Change change = new Change(setup.drawId(), request.change());
-    return asking(
-        Read.WHOLE,
-        UNCHANGED,
-        latest -> asking(change, "; the change may still take effect", this::spreading));
+    return asking(Read.WHOLE, UNCHANGED, latest -> asking(change, IN_DOUBT, this::spreading));
   }
 
   private Behavior<UserProtocol> spreading(Outcome outcome) {

@@ -107,7 +107,8 @@ final class UserRules {
     }
     User rights = kind == UserChange.Kind.SET_RIGHTS ? given : user;
     User keys = kind == UserChange.Kind.SET_KEYS ? given : user;
-    return new User(user.name(), rights.admin(), rights.rights(), secrets, keys.sshKeys());
+    return new User(
+        user.name(), rights.admin(), rights.rights(), secrets, keys.sshKeys(), user.tag());
   }
 
   private static void require(boolean holds, String otherwise) {

@@ -27,6 +27,12 @@ public final class UsersClient {
   /** A field in the status of the nodes that record them. */
   public static final String KNOWS_WITHDRAWALS = "withdrawals";
 
+  /**
+   * A field in the status of the nodes that keep users' ids. In the status of the users' group it
+   * is true once all voters are known to.
+   */
+  public static final String KNOWS_IDS = "user-ids";
+
   private final ServiceClient node;
   private final NodeView chosen;
 
@@ -40,6 +46,7 @@ public final class UsersClient {
                     Comparator.comparing(UsersClient::isUpgraded)
                         .thenComparing(it -> it.services().path(NAME).hasNonNull("leader"))
                         .thenComparing(UsersClient::knowsWithdrawals)
+                        .thenComparing(it -> it.status().orElseThrow().has(KNOWS_IDS))
                         .thenComparing(NodeView::ready))
                 .orElseThrow(
                     () ->
@@ -91,13 +98,27 @@ public final class UsersClient {
 
   /** Returns the names of the users that it has changed. */
   public List<String> change(UserChange change, Consumer<String> notes) throws IOException {
+    return change(change, Optional.empty(), notes);
+  }
+
+  /** The same, with the id of an earlier user whom an added one is to continue. */
+  public List<String> change(UserChange change, Optional<String> id, Consumer<String> notes)
+      throws IOException {
+    if (!chosen.status().orElseThrow().has(KNOWS_IDS)
+        && (id.isPresent() || change.users().stream().anyMatch(it -> !it.tag().isEmpty()))) {
+      throw new CommandFailure(
+          ExitCode.DEGRADED, chosen.place().name() + " knows no ids of users; upgrade the nodes");
+    }
     if (change.kind() == UserChange.Kind.REPLACE && !knowsWithdrawals(chosen)) {
       throw new CommandFailure(
           ExitCode.DEGRADED,
           "the backup knows of access that was withdrawn; upgrade the nodes, so that it can be ended");
     }
     JsonNode result =
-        node.call("/users/change", UserJson.write(change).getBytes(UTF_8), progress -> {});
+        node.call(
+            "/users/change" + id.map(it -> "?id=" + it).orElse(""),
+            UserJson.write(change).getBytes(UTF_8),
+            progress -> {});
     result.path("notes").forEach(note -> notes.accept(note.asText()));
     return List.of(UserJson.read(result.path(NAME).toString(), String[].class));
   }

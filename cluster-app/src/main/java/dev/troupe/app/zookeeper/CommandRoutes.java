@@ -112,6 +112,7 @@ final class CommandRoutes implements NodeService.Route, AutoCloseable {
         SuperUsers.refusal(
             member.settings(), request.getHeader("Authorization").map(header -> header.value()));
     if (refusal.isPresent() && HttpLogins.user(request).isEmpty()) {
+      HttpLogins.refused(system, request);
       HttpResponse response =
           error(StatusCodes.UNAUTHORIZED, name, refusal.get()).addHeader(SuperUsers.CHALLENGE);
       return afterBody(request, system, response);

@@ -104,6 +104,7 @@ public final class TreeRoutes implements NodeService.Route {
         SuperUsers.refusalOfReader(
             member.get().settings(), request.getHeader("Authorization").map(HttpHeader::value));
     if (refusal.isPresent() && HttpLogins.user(request).isEmpty()) {
+      HttpLogins.refused(system, request);
       return error(StatusCodes.UNAUTHORIZED, null, refusal.get()).addHeader(SuperUsers.CHALLENGE);
     }
     String route = page ? PAGE : JSON;

@@ -320,6 +320,14 @@ class ClientPortsTest {
       assertThat(owner.getData("/own", false, null)).hasSize(1);
       assertThat(admin.getData("/own", false, null)).hasSize(1);
       assertThatThrownBy(() -> other.getData("/own", false, null)).hasMessageContaining("NoAuth");
+
+      troupe.run(0, "users", "remove", "cat");
+      ZooKeeper later = ZkClients.open(port, "cat:" + add("cat", "--write", "zookeeper"), false);
+      try {
+        assertThatThrownBy(() -> later.getData("/own", false, null)).hasMessageContaining("NoAuth");
+      } finally {
+        later.close();
+      }
     } finally {
       for (ZooKeeper client : List.of(owner, other, admin)) {
         client.close();

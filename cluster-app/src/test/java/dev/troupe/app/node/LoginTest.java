@@ -271,12 +271,62 @@ class LoginTest {
   }
 
   @Test
-  void aRemovalEndsTheJobAndTheLogin() {
+  void aRemovalEndsTheJobAndTheLoginAndTheNextOfThatNameHasNeither() throws IOException {
     assumeSandbox();
     add("cat", "--read gfs:/home/ann --write mapreduce,gfs:/home/cat");
     as("cat", 0, "mr streaming --background /home/ann/text /home/cat/out --mapper", "sleep 600");
     as("admin", 0, "users remove cat");
     Await.until(() -> as("admin", 0, "mr list").contains("its user cat was removed"));
     assertThat(as("cat", 1, "mr list")).contains("refuses this login");
+
+    assertThat(as("admin", 0, "users add cat --write mapreduce,gfs:/home/ann --login @kit.login"))
+        .contains("has the id cat--", "cat can read what is in /home/ann already");
+    InitTest.run(0, "login " + top.resolve("kit.login"), "--folder", top.resolve("kit"));
+    String old = audit("job-start", "cat").findFirst().orElseThrow().path("job").asText();
+    assertThat(as("kit", 0, "mr list")).doesNotContain(old);
+    assertThat(as("kit", 1, "mr logs " + old)).contains("there is no job");
+    assertThat(as("kit", 0, "mr streaming --background text kits-out --mapper", "true"))
+        .containsPattern("cat--[0-9a-f]{8}__");
+  }
+
+  private static Stream<JsonNode> audit(String action, String user) throws IOException {
+    String array =
+        "[" + String.join(",", as("admin", 0, "audit --since 1h").lines().toList()) + "]";
+    return Json.MAPPER
+        .readTree(array)
+        .valueStream()
+        .filter(line -> line.path("action").asText().equals(action))
+        .filter(line -> line.path("user").asText().equals(user));
+  }
+
+  @Test
+  void relativePathsBeginAtHomeAndDeletedFoldersAreAudited() throws IOException {
+    as("bob", 0, "gfs mkdir a/b");
+    as("bob", 0, "gfs put @text a");
+    as("bob", 0, "gfs snapshot a/text a/copy");
+    as("bob", 0, "gfs mv a/cop* ./a/b");
+    assertThat(content("bob", "a/*/copy")).isEqualTo("to be or not to be\n");
+    assertThat(as("bob", 0, "gfs ls")).contains("/home/bob/a", "/home/bob/text");
+    assertThat(as("bob", 2, "gfs rm -r .")).contains("if you mean /home/bob");
+    as("bob", 0, "gfs rm -r a/text a/b");
+    as("bob", 1, "gfs rm -r ../ann");
+    as("admin", 0, "gfs rm -r /home/bob/a");
+
+    assertThat(audit("folder-delete", "bob"))
+        .extracting(line -> line.path("path").asText() + " " + line.path("from").asText())
+        .containsExactly("/home/bob/a/b 127.0.0.1");
+    assertThat(audit("folder-delete", "admin"))
+        .extracting(line -> line.path("path").asText() + " " + line.path("from").asText())
+        .containsExactly("/home/bob/a 127.0.0.1");
+    assertThat(audit("user-add", "admin").map(Object::toString))
+        .anyMatch(line -> line.contains("gfs:/home/bob"));
+    assertThat(as("bob", 1, "audit")).contains("bob has no right");
+  }
+
+  @Test
+  void aChainsOutputIsRefusedBeforeItsFirstStep() {
+    assertThat(as("bob", 1, "mr pagerank text /pub/ranks"))
+        .contains("bob may not write /pub/ranks");
+    assertThat(as("bob", 0, "mr list")).doesNotContain("bob__");
   }
 }

@@ -27,6 +27,8 @@ class NodeNumbersTest {
             "972 node.NonVoterList$Entry",
             "973 node.NonVoterList$Entries",
             "975 gfs.LostChunks",
+            "74975 audit.AuditLog$Read",
+            "74976 audit.AuditLog$Page",
             "74979 users.Withdrawals$Entry",
             "74983 users.UserList",
             "74984 users.UserChange",

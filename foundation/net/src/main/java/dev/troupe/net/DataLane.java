@@ -4,9 +4,11 @@ import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoFormatException;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.kryo.LinkConditions;
+import dev.troupe.net.audit.Audit;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.util.ReferenceCounted;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -49,9 +51,11 @@ public final class DataLane implements Network, AutoCloseable {
   private final Map<LanePeer, LaneLink> links = new ConcurrentHashMap<>();
   private final Cancellable sweep;
   private final Optional<LinkConditions> conditions;
+  private final Audit audit;
   private volatile boolean closed;
 
   private DataLane(ActorSystem<?> system, LaneSettings settings) {
+    audit = Audit.get(system);
     limits = LaneLimits.of(system.settings().config());
     maxWaitingBytes =
         Math.max(limits.maxWaitingBytes(), Runtime.getRuntime().maxMemory() / HEAP_SHARE);
@@ -85,7 +89,11 @@ public final class DataLane implements Network, AutoCloseable {
    * @throws RuntimeException if the files for TLS cannot be used
    */
   public static DataLane open(ActorSystem<?> system, LaneSettings settings) {
-    return new DataLane(system, settings);
+    DataLane lane = new DataLane(system, settings);
+    if (lane.self.listens()) {
+      lane.audit.findClientsBy(lane::remoteAddress);
+    }
+    return lane;
   }
 
   /** Where others connect; 0 if they cannot. */
@@ -141,6 +149,15 @@ public final class DataLane implements Network, AutoCloseable {
   public boolean isCongested(Address process) {
     LaneLink link = links.get(LanePeer.of(process));
     return link != null && isFull(link);
+  }
+
+  private SocketAddress remoteAddress(Address process) {
+    LaneLink link = links.get(LanePeer.of(process));
+    return link == null ? null : link.remoteAddress();
+  }
+
+  Audit audit() {
+    return audit;
   }
 
   private boolean isFull(LaneLink link) {

@@ -158,6 +158,9 @@ final class LaneConnection extends FrameReader {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (link == null) {
+      if (called == null && !isEnded()) {
+        lane.audit().handshakeFailed("data", context.channel().remoteAddress(), cause);
+      }
       refuse(context, TlsFailure.text(cause));
     } else { // its link says that it has ended
       LOG.debug("{} and {}", lane.name(), context.channel().remoteAddress(), cause);

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.util.ReferenceCounted;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -202,5 +203,10 @@ final class LaneLink {
   private void waitsNoMore(int bytes, boolean sent) {
     waitingBytes.addAndGet(-bytes);
     lane.meter().waitsNoMore(bytes, sent);
+  }
+
+  /** Null without a connection. */
+  synchronized SocketAddress remoteAddress() {
+    return channels.isEmpty() ? null : channels.peekFirst().remoteAddress();
   }
 }

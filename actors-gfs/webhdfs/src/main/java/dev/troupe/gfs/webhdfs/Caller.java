@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 record Caller(Request request, Optional<Login> user, BooleanSupplier admitted) {
   private static final String SYSTEM = "gfs";
 
-  /** Only an administrator may act under another name. */
+  /** Only an administrator may act under another name. Files are owned by ids, not by names. */
   static Caller of(Request request, Login user) {
     if (!user.maySee(SYSTEM, "/")) {
       throw Kind.DENIED.because("Permission denied: " + user.name() + " has no right to gfs");
@@ -25,8 +25,14 @@ record Caller(Request request, Optional<Login> user, BooleanSupplier admitted) {
     Request own =
         user.isAdmin() && request.user().isPresent()
             ? request
-            : request.without("doas").with(Request.USER, user.name());
+            : request.without("doas").with(Request.USER, user.id());
     return new Caller(own, Optional.of(user), user::isValid);
+  }
+
+  /** The folder that Hadoop takes for the user's home. */
+  String home() {
+    String acting = request.user().orElse("gfs");
+    return "/user/" + user.filter(it -> it.id().equals(acting)).map(Login::name).orElse(acting);
   }
 
   /** Checks the request's path, or a further one that it names. */

@@ -2,12 +2,17 @@ package dev.troupe.gfs.webhdfs;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.transfer.Transfers;
+import dev.troupe.net.audit.Audit;
+import dev.troupe.net.audit.AuditEvent;
+import dev.troupe.net.audit.Origin;
 import dev.troupe.net.http.HttpConnection;
 import dev.troupe.net.http.HttpProtocol;
 import dev.troupe.net.users.Users;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -100,7 +105,7 @@ final class Operations implements HttpProtocol {
 
   private CompletionStage<HttpResponse> serve(HttpRequest http, InetAddress client, Caller caller) {
     Request request = caller.request();
-    String home = "/user/" + request.user().orElse("gfs");
+    String home = caller.home();
     return switch (request.op()) {
       case GETHOMEDIRECTORY -> completedFuture(Responses.json("Path", home));
       case GETTRASHROOT -> completedFuture(Responses.json("Path", caller.trashRoot(home)));
@@ -121,9 +126,33 @@ final class Operations implements HttpProtocol {
         Optional<String> checked = request.user().filter(any -> settings.checkPermissions());
         Call call = new Call(caller, setup.gfs().get(), checked, system);
         yield call.lookup()
-            .thenCompose(at -> atPath(call, at, http.entity(), redirects(http, client)));
+            .thenCompose(
+                at ->
+                    audited(
+                        call,
+                        at,
+                        client,
+                        atPath(call, at, http.entity(), redirects(http, client))));
       }
     };
+  }
+
+  /** The root is never deleted. A snapshot is a folder. */
+  private CompletionStage<HttpResponse> audited(
+      Call call, Lookup at, InetAddress client, CompletionStage<HttpResponse> work) {
+    Op op = call.request().op();
+    if (op != Op.DELETESNAPSHOT && (op != Op.DELETE || !at.hasFolder() || at.path().equals("/"))) {
+      return work;
+    }
+    Origin origin = Origin.of(call.caller().user(), "WebHDFS", new InetSocketAddress(client, 0));
+    AuditEvent event = AuditEvent.folderDeleted(origin, "gfs", at.path());
+    return Audit.get(system)
+        .recordAfter(
+            work,
+            op == Op.DELETE
+                ? event
+                : event.with("snapshot", call.request().required("snapshotname")),
+            GfsException::hadNoEffect);
   }
 
   private Redirects redirects(HttpRequest http, InetAddress client) {

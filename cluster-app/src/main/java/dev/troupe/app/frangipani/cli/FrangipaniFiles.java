@@ -35,6 +35,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.PatternSyntaxException;
@@ -48,6 +49,7 @@ final class FrangipaniFiles implements RemoteFiles {
   private final Optional<BorrowedWorkstation> borrowed;
   private final Supplier<FsConnection> mount;
   private final boolean sparse;
+  private Consumer<String> deletedFolders = path -> {};
 
   /** Null until it is needed. */
   private FsConnection own;
@@ -132,8 +134,21 @@ final class FrangipaniFiles implements RemoteFiles {
   }
 
   /** Tries first: a look at each file would fetch its lock twice, shared and then exclusive. */
+  /** No node sees what a workstation deletes, so the command tells the audit log. */
+  FrangipaniFiles tellingOfDeletedFolders(Consumer<String> listener) {
+    deletedFolders = listener;
+    return this;
+  }
+
   @Override
   public void delete(String text, boolean recursive, Counting progress) throws IOException {
+    if (Files.isDirectory(path(text), LinkOption.NOFOLLOW_LINKS) && recursive) {
+      deletedFolders.accept(path(text).toAbsolutePath().toString());
+    }
+    deleteTree(text, recursive, progress);
+  }
+
+  private void deleteTree(String text, boolean recursive, Counting progress) throws IOException {
     Path path = path(text);
     try {
       Files.deleteIfExists(path);
@@ -142,7 +157,7 @@ final class FrangipaniFiles implements RemoteFiles {
         throw NameCommands.Rm.needsRecursive(text);
       }
       for (Path child : FileTrees.children(path)) {
-        delete(child.toString(), true, progress);
+        deleteTree(child.toString(), true, progress);
       }
       Files.deleteIfExists(path);
     }

@@ -1,5 +1,6 @@
 package dev.troupe.app.frangipani.cli;
 
+import dev.troupe.app.audit.AuditClient;
 import dev.troupe.app.files.CopyCommands;
 import dev.troupe.app.files.FileCommand;
 import dev.troupe.app.files.NameCommands;
@@ -8,6 +9,8 @@ import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.frangipani.FsConnection;
 import dev.troupe.app.frangipani.MountLosses;
 import dev.troupe.app.options.TimeLimit;
+import dev.troupe.net.audit.Action;
+import dev.troupe.net.audit.AuditEvent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -85,7 +88,15 @@ final class FsCommand extends FileCommand.Group {
 
   @Override
   public RemoteFiles connect() {
-    return new FrangipaniFiles(Optional.empty(), this::connection, holes.sparse);
+    AuditClient audit = new AuditClient(cluster::require);
+    return new FrangipaniFiles(Optional.empty(), this::connection, holes.sparse)
+        .tellingOfDeletedFolders(
+            path ->
+                audit.report(
+                    Action.FOLDER_DELETE,
+                    Map.of(
+                        "system", "frangipani", "path", path, AuditEvent.OUTCOME, AuditEvent.BEGUN),
+                    err()));
   }
 
   @Override

@@ -56,7 +56,7 @@ final class GfsCareCommands {
         paramLabel = "PATH",
         arity = "0..1",
         defaultValue = "/",
-        description = "A file or folder (default: /).")
+        description = "A file or folder (default: /, or with a login your home folder).")
     private String path;
 
     @Option(

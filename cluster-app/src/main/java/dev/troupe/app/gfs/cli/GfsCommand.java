@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Paths in GFS begin with '/'. '-' is standard input or output.",
+      "With a login, a path without the '/' begins at your home folder.",
       "Paths to read may have *, ?, [abc], {a,b} and **/ as in a shell; quote them.",
       "cat and get read the records of a file that append has written."
     })

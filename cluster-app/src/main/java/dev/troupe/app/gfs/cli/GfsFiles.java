@@ -62,6 +62,16 @@ record GfsFiles(
   }
 
   @Override
+  public String resolve(String path) {
+    return connection.resolve(path);
+  }
+
+  @Override
+  public String defaultFolder() {
+    return connection.defaultFolder();
+  }
+
+  @Override
   public List<String> matching(String pattern, boolean mayBeMissing) {
     return glob.expandOr(pattern, mayBeMissing);
   }

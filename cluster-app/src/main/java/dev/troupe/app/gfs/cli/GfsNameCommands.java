@@ -43,7 +43,7 @@ final class GfsNameCommands {
     @Parameters(
         paramLabel = "PATH",
         arity = "0..*",
-        description = "Folders, or files (default: /).")
+        description = "Folders, or files (default: /, or with a login your home folder).")
     private List<String> paths = List.of("/");
 
     @Option(

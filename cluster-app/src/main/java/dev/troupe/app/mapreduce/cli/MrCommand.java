@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Inputs are files, folders, or quoted patterns with *, ?, [abc], {a,b} and **.",
+      "With a login, a path that does not begin with '/' begins at your home folder.",
       "The output folder must not exist. It appears at the end, with files part-*.",
       "Ctrl-C ends the job, unless it was started with --background."
     })

@@ -177,7 +177,7 @@ final class MrJobCommands {
 
     @Override
     final int speak(JobClient client) throws IOException, InterruptedException {
-      JobRequest request = checkedRequest();
+      JobRequest request = resolved(checkedRequest(), client);
       try (JobLoader loader = loaderOf(request)) {
         Optional<Chain> chain = loader.chain(request.job());
         if (!background) {
@@ -192,6 +192,17 @@ final class MrJobCommands {
             ? run(client, chain.get(), request, loader)
             : run(client, request, loader);
       }
+    }
+
+    /** Also resolves the parameters that Troupe knows to be paths in GFS. */
+    private JobRequest resolved(JobRequest request, JobClient client) {
+      parameters.replaceAll(
+          (name, value) ->
+              name.equals(Convert.LIKE) || !SideFiles.of(Map.of(name, value)).isEmpty()
+                  ? client.resolve(value)
+                  : value);
+      return new JobRequest(
+          request.job(), request.jars(), request.paths().stream().map(client::resolve).toList());
     }
 
     /** Nobody sees what the pipeline's driver prints before its first task. */

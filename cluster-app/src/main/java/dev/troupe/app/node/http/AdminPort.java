@@ -8,6 +8,7 @@ import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.SettingsReader;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.net.IpNetworks;
+import dev.troupe.net.audit.Audit;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.MutualTls;
@@ -36,6 +37,7 @@ import org.apache.pekko.http.javadsl.settings.ServerSettings;
 @InternalApi
 public final class AdminPort {
   static final String SETTING = "admin-port";
+  static final String NAME = "admin";
 
   /** A user's command has up to eight connections, and a browser six. */
   private static final String HTTP =
@@ -64,7 +66,11 @@ public final class AdminPort {
       int port,
       Function<HttpRequest, CompletionStage<HttpResponse>> routes)
       throws BadTlsFile {
-    MutualTls tls = new MutualTls(system.settings().config(), node.tls().orElseThrow().forAll());
+    MutualTls tls =
+        new MutualTls(
+            system.settings().config(),
+            node.tls().orElseThrow().forAll(),
+            (peer, why) -> Audit.get(system).certificateRefused(NAME, null));
     PortAccess clients = PortAccess.of(system.settings().config(), PortAccess.DEFAULTS);
     HttpLogins logins = new HttpLogins(system);
     NodeService.Route all = routes::apply;

@@ -6,6 +6,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.Credential;
+import dev.troupe.net.audit.Origin;
 import dev.troupe.net.port.Authorization;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
@@ -72,6 +73,22 @@ public final class HttpLogins {
     return request.getAttribute(USER);
   }
 
+  /** Who has sent the request, for the audit log. */
+  public static Origin origin(HttpRequest request) {
+    return Origin.of(user(request), port(request), client(request));
+  }
+
+  /** For a route that has a password of its own, and refuses the request. */
+  public static void refused(ActorSystem<?> system, HttpRequest request) {
+    if (request.getHeader("Authorization").isPresent()) {
+      Users.get(system).refused(port(request), "", client(request));
+    }
+  }
+
+  private static String port(HttpRequest request) {
+    return request.getAttribute(AttributeKeys.sslSession).isPresent() ? AdminPort.NAME : "HTTP";
+  }
+
   CompletionStage<HttpResponse> answer(HttpRequest request, NodeService.Route route) {
     return users.areKnown()
         ? check(request, route)
@@ -97,7 +114,7 @@ public final class HttpLogins {
     Optional<Login> user =
         users.byToken(shown.get().secret()).filter(it -> name.isEmpty() || it.name().equals(name));
     if (user.isEmpty()) {
-      Duration delay = users.failed("HTTP", name, client(request));
+      Duration delay = users.failed(port(request), name, client(request));
       return Patterns.after(delay, system, () -> refuse(request, 401, "wrong user or secret"));
     }
     BooleanSupplier permitted = () -> route.permits(user.get(), request);

@@ -7,6 +7,7 @@ import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.RouteSecret;
+import dev.troupe.net.audit.Origin;
 import dev.troupe.net.users.Login;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.BufferedOutputStream;
@@ -180,6 +181,10 @@ public final class LongCalls implements AutoCloseable {
     /** Empty in a cluster without users. */
     public Optional<Login> user() {
       return HttpLogins.user(request);
+    }
+
+    public Origin origin() {
+      return HttpLogins.origin(request);
     }
 
     public InputStream body() {

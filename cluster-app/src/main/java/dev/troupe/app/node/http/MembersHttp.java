@@ -12,6 +12,7 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.MembersClient;
 import dev.troupe.cluster.voters.Handover;
+import dev.troupe.net.audit.Audit;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
@@ -51,12 +52,14 @@ public final class MembersHttp {
   private final Raft raft;
   private final MemberRemoval removal;
   private final boolean votes;
+  private final MemberAudit audit;
 
   MembersHttp(ActorSystem<?> system, MemberRemoval removal, boolean votes) {
     this.votes = votes;
     this.removal = removal;
     this.system = system;
     this.raft = Raft.get(system);
+    this.audit = new MemberAudit(Audit.get(system));
   }
 
   /** Does what the body asks for; see {@link MembersClient} for its form. */
@@ -119,7 +122,17 @@ public final class MembersHttp {
             access -> access.timeoutAccess().updateTimeout(limit.plus(MembersClient.OVERTIME)));
     return request.getUri().path().equals("/shards")
         ? new ShardsHttp(system).carryOut(wish)
-        : carryOut(wish, limit);
+        : carryOut(wish, limit)
+            .exceptionally(MembersHttp::failed)
+            .thenApply(
+                response -> {
+                  audit.answered(
+                      wish,
+                      HttpLogins.origin(request),
+                      response.status().intValue(),
+                      System.nanoTime());
+                  return response;
+                });
   }
 
   private CompletionStage<HttpResponse> carryOut(JsonNode wish, Duration limit) {

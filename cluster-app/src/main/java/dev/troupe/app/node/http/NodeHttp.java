@@ -2,6 +2,7 @@ package dev.troupe.app.node.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.audit.AuditLog;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.Member;
@@ -98,6 +99,7 @@ public final class NodeHttp {
     this.others = StatusExchange.start(node);
     this.logins = new HttpLogins(node.system());
     this.routes.put("/users", new UserRoutes(node, others, users).route());
+    this.routes.put("/" + AuditLog.NAME, new AuditRoutes(node, others).route());
     this.members =
         new MembersHttp(
             node.system(),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
+import dev.troupe.app.audit.AuditLog;
 import dev.troupe.app.node.DiskReport;
 import dev.troupe.app.node.LastChanges;
 import dev.troupe.app.node.NodeSettings;
@@ -53,6 +54,8 @@ public final class StatusJson {
     Users users = Users.get(node.system());
     json.put(UsersClient.NAME, users.areKnown() && users.areRequired());
     json.put(UsersClient.KNOWS_WITHDRAWALS, true);
+    json.put(UsersClient.KNOWS_IDS, true);
+    json.put(AuditLog.NAME, true);
     json.set("cluster", cluster(node));
     if (settings.votes()) {
       VoterFolder.read(settings.data()).ifPresent(folder -> folder.addTo(json));

@@ -11,7 +11,6 @@ import dev.troupe.app.node.TlsFiles;
 import dev.troupe.app.node.http.LongCalls.Call;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.UsersClient;
-import dev.troupe.net.users.Login;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +26,7 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
   static final String CHANGE = "/users/change";
 
   private static final int MOST_BYTES = 2 << 20;
+  private static final String SILENT = " does not answer";
 
   NodeService.Route route() {
     LongCalls calls =
@@ -54,11 +54,18 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
 
   private void change(Call call) throws IOException {
     String json = new String(call.body().readNBytes(MOST_BYTES), UTF_8);
-    String by = call.user().map(Login::name).orElse("the node's account");
+
     ClusterUsers voter = atVoter();
     JsonNode all = call.await(node.status().thenCompose(others::all)).path("nodes");
-    ClusterUsers.Changed changed = call.await(voter.change(json, nodes(all), notUpgraded(all), by));
-    List<String> notes = new ArrayList<>();
+    ClusterUsers.Changed changed =
+        call.await(
+            voter.change(
+                json,
+                call.query().get("id"),
+                nodes(all),
+                new ClusterUsers.Older(notUpgraded(all), withoutIds(all)),
+                call.origin()));
+    List<String> notes = new ArrayList<>(changed.notes());
     changed.missing().forEach(why -> notes.add(why + "; it gets the change when it is back"));
     if (changed.first()) {
       notes.add("clients must log in from now on; passwords in the nodes' settings stay valid");
@@ -90,15 +97,36 @@ record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
     return reasons;
   }
 
+  /** A silent node counts only until the voters have once all been seen upgraded. */
+  static List<String> withoutIds(JsonNode statuses) {
+    boolean votersKnow =
+        statuses
+            .valueStream()
+            .anyMatch(
+                it ->
+                    it.path("services")
+                        .path(UsersClient.NAME)
+                        .path(UsersClient.KNOWS_IDS)
+                        .asBoolean());
+    return nodes(statuses, UsersClient.KNOWS_IDS).missing().stream()
+        .filter(why -> !votersKnow || !why.endsWith(SILENT))
+        .toList();
+  }
+
   /** Sorts the nodes that {@code troupe status} lists. */
   static ClusterUsers.Nodes nodes(JsonNode statuses) {
+    return nodes(statuses, UsersClient.NAME);
+  }
+
+  /** A node whose status lacks the field is not upgraded. */
+  static ClusterUsers.Nodes nodes(JsonNode statuses, String field) {
     SortedMap<String, String> present = new TreeMap<>();
     List<String> missing = new ArrayList<>();
     for (JsonNode other : statuses) {
       String name = other.path("name").asText();
       if (!other.path("reachable").asBoolean(true)) {
-        missing.add(name + " does not answer");
-      } else if (!other.has(UsersClient.NAME)) {
+        missing.add(name + SILENT);
+      } else if (!other.has(field)) {
         missing.add(name + " is not upgraded yet");
       } else {
         int port = other.at("/ports/cluster").asInt();

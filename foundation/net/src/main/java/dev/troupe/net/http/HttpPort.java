@@ -2,6 +2,7 @@ package dev.troupe.net.http;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.net.audit.Audit;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.net.port.ConnectionLimit;
 import dev.troupe.net.tls.BadTlsFile;
@@ -89,6 +90,8 @@ public final class HttpPort implements AutoCloseable {
     this.settings = settings;
     this.protocol = protocol;
     this.tls = settings.access().openTls(name);
+    tls.ifPresent(
+        it -> it.onRefusedCertificate(() -> Audit.get(system).certificateRefused(name, null)));
     this.limit = settings.access().newLimit();
     Config own =
         ConfigFactory.parseString(

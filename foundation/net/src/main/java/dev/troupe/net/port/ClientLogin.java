@@ -6,6 +6,7 @@ import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
 import dev.troupe.net.users.Verifier;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +43,15 @@ public final class ClientLogin {
     this.secret = secret;
     this.client = client;
     users.closeUnless(client, this::keepsRights);
+    var unused = client.closeFuture().addListener(closed -> noteFailedHandshake());
     granted = level();
+  }
+
+  private void noteFailedHandshake() {
+    SslHandler tls = client.pipeline().get(SslHandler.class);
+    if (tls != null) {
+      users.audit().handshakeFailed(system, client.remoteAddress(), tls.handshakeFuture().cause());
+    }
   }
 
   private boolean keepsRights() {
@@ -131,6 +140,7 @@ public final class ClientLogin {
   /** The same for a connection that stays. It takes no request while it {@link #isPaused}. */
   public void failed(String port, String name, Runnable resume) {
     if (!users.areRequired() || paused) {
+      users.refused(port, name, client.remoteAddress());
       return;
     }
     paused = true;

@@ -10,6 +10,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
@@ -37,6 +38,7 @@ public final class ClientPortTls implements Consumer<ChannelPipeline> {
   private final boolean required;
   private final boolean asks;
   private final RenewedContext context;
+  private volatile Runnable onRefusedCertificate = () -> {};
 
   /**
    * Reads the files.
@@ -64,7 +66,11 @@ public final class ClientPortTls implements Consumer<ChannelPipeline> {
             ? new RenewedContext(
                 files,
                 readAgain,
-                read -> new TrustManager[] {PeerTrust.in(read.authorities())},
+                read ->
+                    new TrustManager[] {
+                      new PeerTrust(
+                          read.authorities(), Set.of(), (peer, why) -> onRefusedCertificate.run())
+                    },
                 false)
             : new RenewedContext(files, readAgain, read -> new TrustManager[0]);
   }
@@ -93,6 +99,12 @@ public final class ClientPortTls implements Consumer<ChannelPipeline> {
     engine.setUseClientMode(false);
     engine.setWantClientAuth(asks);
     return engine;
+  }
+
+  /** For a port that uses {@link #engine}, and does not see how a handshake ends. */
+  @InternalApi
+  public void onRefusedCertificate(Runnable listener) {
+    onRefusedCertificate = listener;
   }
 
   /** For a connection that is known to begin TLS now. */

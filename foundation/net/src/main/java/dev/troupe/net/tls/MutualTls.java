@@ -1,6 +1,7 @@
 package dev.troupe.net.tls;
 
 import com.typesafe.config.Config;
+import dev.troupe.net.audit.Audit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +42,7 @@ public final class MutualTls implements SSLEngineProvider {
     this(
         system.settings().config(),
         filesOf(system.settings().config().getConfig(SECTION)),
-        MutualTls::tell);
+        (peer, why) -> tell(Audit.get(Adapter.toTyped(system)), peer, why));
   }
 
   /**
@@ -51,7 +54,9 @@ public final class MutualTls implements SSLEngineProvider {
     this(config, files, (peer, why) -> {});
   }
 
-  private MutualTls(Config config, PemFiles files, BiConsumer<SSLEngine, String> refused)
+  /** The same, with a listener for refused peers. */
+  @InternalApi
+  public MutualTls(Config config, PemFiles files, BiConsumer<SSLEngine, String> refused)
       throws BadTlsFile {
     Config section = config.getConfig(SECTION);
     this.protocol = section.getString("protocol");
@@ -84,7 +89,10 @@ public final class MutualTls implements SSLEngineProvider {
   }
 
   /** Pekko does not say who has called. */
-  private static void tell(SSLEngine peer, String why) {
+  private static void tell(Audit audit, SSLEngine peer, String why) {
+    if (!peer.getUseClientMode()) {
+      audit.certificateRefused("cluster", null);
+    }
     String who =
         peer.getUseClientMode()
             ? "the node at " + peer.getPeerHost() + ":" + peer.getPeerPort()

@@ -13,17 +13,24 @@ import org.apache.pekko.annotation.InternalApi;
 public final class Login {
   private final Users users;
   private final String name;
+  private final String id;
   private final Predicate<User> hasProof;
 
-  Login(Users users, String name, Predicate<User> hasProof) {
+  Login(Users users, String name, String id, Predicate<User> hasProof) {
     this.users = users;
     this.name = name;
+    this.id = id;
     this.hasProof = hasProof;
   }
 
   /** The user's name. */
   public String name() {
     return name;
+  }
+
+  /** See {@link User#id}. Keep this, not the name, with whatever may outlast the user. */
+  public String id() {
+    return id;
   }
 
   /** False once the user, or the secret or key of this login, is removed. */
@@ -68,7 +75,7 @@ public final class Login {
 
   /** The rights to a system that the user was given, those to write first. */
   public List<Right> rightsTo(String system) {
-    return users.find(name).filter(hasProof).stream()
+    return users.withId(id).filter(hasProof).stream()
         .flatMap(user -> user.rights().stream())
         .filter(right -> right.system().equals(system))
         .sorted(Comparator.comparing(right -> !right.write()))
@@ -93,6 +100,6 @@ public final class Login {
   }
 
   private boolean is(Predicate<User> condition) {
-    return users.find(name).filter(hasProof).filter(condition).isPresent();
+    return users.withId(id).filter(hasProof).filter(condition).isPresent();
   }
 }

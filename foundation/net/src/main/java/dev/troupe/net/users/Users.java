@@ -1,6 +1,10 @@
 package dev.troupe.net.users;
 
 import com.typesafe.config.Config;
+import dev.troupe.net.audit.Action;
+import dev.troupe.net.audit.Audit;
+import dev.troupe.net.audit.AuditEvent;
+import dev.troupe.net.audit.Origin;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -36,7 +40,7 @@ public final class Users implements Extension {
         @Override
         public Users createExtension(ActorSystem<?> system) {
           Config config = system.settings().config();
-          return new Users(config.hasPath(ALWAYS) && config.getBoolean(ALWAYS));
+          return new Users(config.hasPath(ALWAYS) && config.getBoolean(ALWAYS), Audit.get(system));
         }
       };
 
@@ -46,26 +50,34 @@ public final class Users implements Extension {
   private record View(
       boolean known,
       Map<String, User> byName,
+      Map<String, User> byId,
       Map<String, String> nameByHash,
       Map<String, Signer> signers) {}
 
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private final FailedLogins failures = new FailedLogins();
   private final boolean always;
-  private volatile View view = new View(true, Map.of(), Map.of(), Map.of());
+  private final Audit audit;
+  private volatile View view = new View(true, Map.of(), Map.of(), Map.of(), Map.of());
 
   /** An empty list, for a port outside a node. */
   public Users() {
-    this(false);
+    this(false, new Audit());
   }
 
-  private Users(boolean always) {
+  private Users(boolean always, Audit audit) {
+    this.audit = audit;
     this.always = always;
   }
 
   /** The one of this ActorSystem. */
   public static Users get(ActorSystem<?> system) {
     return ID.apply(system);
+  }
+
+  /** The node's audit log, for a port that has no ActorSystem at hand. */
+  public Audit audit() {
+    return audit;
   }
 
   /** Whether a client must log in. A password in the port's own settings still counts. */
@@ -120,13 +132,17 @@ public final class Users implements Extension {
   /** Checks the response to a challenge: tries the user's secrets, and stops at the first match. */
   public Optional<Login> byProof(String name, Predicate<Verifier> matches) {
     return find(name)
-        .flatMap(user -> user.secrets().stream().filter(matches).findFirst())
-        .map(proved -> login(name, proved));
+        .flatMap(
+            user ->
+                user.secrets().stream()
+                    .filter(matches)
+                    .findFirst()
+                    .map(proved -> login(user, proved)));
   }
 
-  /** For work that goes on after its user's login was checked, such as a job. */
-  public Login named(String name) {
-    return new Login(this, name, user -> true);
+  /** For work that goes on after its user's login was checked, such as a job. It takes an id. */
+  public Login named(String id) {
+    return new Login(this, withId(id).map(User::name).orElse(User.nameIn(id)), id, user -> true);
   }
 
   /** Whether somebody who is no administrator may write the system. */
@@ -141,13 +157,14 @@ public final class Users implements Extension {
     return Optional.ofNullable(view.signers().get(id));
   }
 
-  private Login login(String name, Verifier proved) {
-    return new Login(this, name, user -> user.secrets().contains(proved));
+  private Login login(User as, Verifier proved) {
+    return new Login(this, as.name(), as.id(), user -> user.secrets().contains(proved));
   }
 
   /** Checks that a key is the user's. The caller checks the signature. */
   public Optional<Login> bySshKey(String name, String fingerprint) {
-    return Optional.of(new Login(this, name, user -> user.sshKeys().contains(fingerprint)))
+    return find(name)
+        .map(as -> new Login(this, name, as.id(), user -> user.sshKeys().contains(fingerprint)))
         .filter(Login::isValid);
   }
 
@@ -159,6 +176,7 @@ public final class Users implements Extension {
    */
   public Duration failed(String port, String name, SocketAddress client) {
     String host = client instanceof InetSocketAddress ip ? ip.getHostString() : "this machine";
+    refused(port, name, client);
     FailedLogins.Streak streak = failures.add(host, System.nanoTime());
     if (streak.isLogged()) {
       String who = find(name).map(User::name).orElse("an unknown user");
@@ -170,6 +188,12 @@ public final class Users implements Extension {
           streak.count());
     }
     return streak.delay();
+  }
+
+  /** Only the audit log's part of {@link #failed}. */
+  public void refused(String port, String name, SocketAddress client) {
+    String user = find(name).map(User::id).orElse("");
+    audit.record(AuditEvent.of(Action.LOGIN_REFUSED, new Origin(user, port, Origin.host(client))));
   }
 
   /**
@@ -203,13 +227,14 @@ public final class Users implements Extension {
 
   /** The same, for a list that may not be {@link #areKnown known} yet. */
   public void update(Collection<User> all, boolean known) {
-    View next = new View(known, new HashMap<>(), new HashMap<>(), new HashMap<>());
+    View next = new View(known, new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>());
     for (User user : all) {
       next.byName().put(user.name(), user);
+      next.byId().put(user.id(), user);
       for (Verifier secret : user.secrets()) {
         next.nameByHash().put(secret.sha256(), user.name());
         AccessKey key = new AccessKey(secret.s3Secret());
-        next.signers().put(key.id(), new Signer(key, login(user.name(), secret)));
+        next.signers().put(key.id(), new Signer(key, login(user, secret)));
       }
     }
     view = next;
@@ -224,5 +249,9 @@ public final class Users implements Extension {
 
   Optional<User> find(String name) {
     return Optional.ofNullable(view.byName().get(name));
+  }
+
+  Optional<User> withId(String id) {
+    return Optional.ofNullable(view.byId().get(id));
   }
 }

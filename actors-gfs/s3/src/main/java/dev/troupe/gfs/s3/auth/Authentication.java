@@ -33,7 +33,7 @@ public final class Authentication {
   public CompletionStage<Caller> identify(S3Request request, InetAddress client) {
     Optional<Signature> signature = Signature.of(request, Instant.now());
     if (!users.areRequired()) {
-      return completedFuture(new Caller(users, Optional.empty(), Optional.empty()));
+      return completedFuture(new Caller(users, Optional.empty(), Optional.empty(), client));
     }
     return verify(
         signature.orElseThrow(() -> S3Error.ACCESS_DENIED.because("the request is not signed")),
@@ -48,7 +48,7 @@ public final class Authentication {
     Login login = signer.get().login();
     String secret = signer.get().key().secret();
     return signature.isBy(secret)
-        ? completedFuture(new Caller(users, Optional.of(login), signature.chunks(secret)))
+        ? completedFuture(new Caller(users, Optional.of(login), signature.chunks(secret), client))
         : refuse(
             login.name(),
             client,

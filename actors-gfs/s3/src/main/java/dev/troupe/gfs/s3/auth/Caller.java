@@ -1,14 +1,20 @@
 package dev.troupe.gfs.s3.auth;
 
+import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.s3.body.ChunkSignatures;
 import dev.troupe.gfs.s3.wire.ObjectName;
 import dev.troupe.gfs.s3.wire.Operation;
 import dev.troupe.gfs.s3.wire.S3Error;
 import dev.troupe.gfs.s3.wire.S3Failure;
 import dev.troupe.gfs.s3.wire.S3Request;
+import dev.troupe.net.audit.AuditEvent;
+import dev.troupe.net.audit.Origin;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -19,7 +25,8 @@ import org.apache.pekko.annotation.InternalApi;
  * @param login empty if the cluster had no users
  */
 @InternalApi
-public record Caller(Users users, Optional<Login> login, Optional<ChunkSignatures> chunks) {
+public record Caller(
+    Users users, Optional<Login> login, Optional<ChunkSignatures> chunks, InetAddress client) {
   private static final String SYSTEM = "gfs";
 
   /** Listing buckets, making one and deleting in bulk check further, for each name. */
@@ -73,6 +80,15 @@ public record Caller(Users users, Optional<Login> login, Optional<ChunkSignature
 
   private boolean has(Predicate<Login> right) {
     return login.map(right::test).orElseGet(() -> !users.areRequired());
+  }
+
+  /** Gives the deletion of a bucket, or of a folder's marker, its line in the audit log. */
+  public <T> CompletionStage<T> deletingFolder(String path, CompletionStage<T> work) {
+    Origin origin = Origin.of(login, "S3", new InetSocketAddress(client, 0));
+    return users
+        .audit()
+        .recordAfter(
+            work, AuditEvent.folderDeleted(origin, SYSTEM, path), GfsException::hadNoEffect);
   }
 
   public S3Failure denied() {

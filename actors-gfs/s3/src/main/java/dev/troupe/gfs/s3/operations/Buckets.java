@@ -112,6 +112,7 @@ public final class Buckets {
   }
 
   public CompletionStage<Done> delete() {
-    return call.objects().deleteBucket(call.name().folder());
+    String folder = call.name().folder();
+    return call.caller().deletingFolder(folder, call.objects().deleteBucket(folder));
   }
 }

@@ -40,8 +40,7 @@ public final class Deletions {
   }
 
   public CompletionStage<HttpResponse> one() {
-    return call.objects()
-        .delete(call.name().inGfs(), Preconditions.of(call.request()).ofChange())
+    return delete(call.name(), Preconditions.of(call.request()).ofChange())
         .thenApply(done -> Responses.noContent());
   }
 
@@ -82,10 +81,15 @@ public final class Deletions {
   private CompletionStage<Outcome> delete(Deletion deletion) {
     CompletionStage<Done> deleted =
         call.caller().mayWrite(deletion.name)
-            ? call.objects().delete(deletion.name.inGfs(), deletion.condition)
+            ? delete(deletion.name, deletion.condition)
             : failedFuture(call.caller().denied());
     return deleted.handle(
         (done, failure) -> new Outcome(deletion, Optional.ofNullable(failure).map(S3Failure::of)));
+  }
+
+  private CompletionStage<Done> delete(ObjectName name, Condition condition) {
+    CompletionStage<Done> deleted = call.objects().delete(name.inGfs(), condition);
+    return name.key().endsWith("/") ? call.caller().deletingFolder(name.path(), deleted) : deleted;
   }
 
   private static XmlWriter report(XmlWriter xml, Outcome outcome) {

@@ -1,0 +1,11 @@
+package dev.troupe.app.audit;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** The bounds of each kind of the audit log's files. */
+@InternalApi
+public record AuditSettings(int files, long fileBytes) {
+
+  /** The longest line fits. */
+  public static final int LEAST_FILE_BYTES = AuditLine.MOST_BYTES;
+}

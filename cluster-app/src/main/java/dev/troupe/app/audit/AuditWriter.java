@@ -1,0 +1,77 @@
+package dev.troupe.app.audit;
+
+import dev.troupe.net.audit.AuditEvent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The writer of one kind of lines. On a full disk it holds them back until there is room. */
+final class AuditWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(AuditWriter.class);
+
+  /** Some 5,000 lines. */
+  static final int MOST_HELD_BYTES = 1 << 20;
+
+  private final LineFiles files;
+  private final String node;
+  private final InstantSource clock;
+  private final boolean sync;
+  private final Deque<byte[]> held = new ArrayDeque<>();
+  private int heldBytes;
+  private long lost;
+  private boolean failing;
+
+  AuditWriter(LineFiles files, String node, InstantSource clock, boolean sync) {
+    this.files = files;
+    this.node = node;
+    this.clock = clock;
+    this.sync = sync;
+    try {
+      files.recover();
+    } catch (IOException | UncheckedIOException e) { // the first line tries again
+      LOG.warn("cannot open the audit log: {}", e.toString());
+    }
+  }
+
+  LineFiles files() {
+    return files;
+  }
+
+  /** The time is taken under the lock, so that a file's lines are in its order. */
+  synchronized void write(AuditEvent event) {
+    flush();
+    byte[] line = AuditLine.of(clock.instant(), node, event);
+    if (lost > 0 || heldBytes + line.length > MOST_HELD_BYTES) {
+      lost++;
+      return;
+    }
+    held.add(line);
+    heldBytes += line.length;
+    flush();
+  }
+
+  /** Returns how many lines are still not on the disk. */
+  synchronized long flush() {
+    try {
+      while (!held.isEmpty()) {
+        files.append(held.peek(), sync);
+        heldBytes -= held.remove().length;
+      }
+      if (lost > 0) {
+        files.append(AuditLine.ofLoss(clock.instant(), node, lost), sync);
+        lost = 0;
+      }
+      failing = false;
+    } catch (IOException | UncheckedIOException e) {
+      if (!failing) {
+        LOG.warn("cannot write the audit log, so its lines wait in memory: {}", e.toString());
+      }
+      failing = true;
+    }
+    return held.size() + lost;
+  }
+}
