@@ -1,6 +1,9 @@
 package dev.troupe.mapreduce.scratch;
 
+import dev.troupe.mapreduce.owner.JobOwner;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,15 +30,24 @@ final class EvictionRules {
 
   private EvictionRules() {}
 
-  /** The job to evict at this moment, which is always the largest. */
+  /** The job to evict at this moment, which is the largest of the user who has the most. */
   static Optional<String> victim(Shortage shortage) {
     if (shortage.deleting() >= shortage.missing() && shortage.age().compareTo(TO_DELETE) < 0) {
       return Optional.empty();
     }
+    Map<String, Long> held = new HashMap<>();
+    shortage.now().forEach((job, bytes) -> held.merge(holder(job), bytes, Long::sum));
     return shortage.now().entrySet().stream()
-        .max(Map.Entry.comparingByValue())
-        .filter(largest -> isDue(shortage, largest.getValue()))
+        .max(
+            Comparator.comparing((Map.Entry<String, Long> job) -> held.get(holder(job.getKey())))
+                .thenComparing(Map.Entry::getValue))
+        .filter(largest -> isDue(shortage, held.get(holder(largest.getKey()))))
         .map(Map.Entry::getKey);
+  }
+
+  /** Each job of an administrator stands alone. */
+  private static String holder(String job) {
+    return JobOwner.of(job).orElse(job);
   }
 
   private static boolean isDue(Shortage shortage, long bytes) {

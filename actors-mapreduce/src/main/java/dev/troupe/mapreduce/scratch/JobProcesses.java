@@ -14,8 +14,16 @@ public interface JobProcesses {
     return Map.of();
   }
 
+  /** Whether any job has one. Must be cheap. */
+  default boolean exist() {
+    return false;
+  }
+
   /** Suspends them all, or lets them go on. */
   default void suspend(boolean suspended) {}
 
   default void kill(String job) {}
+
+  /** Kills them, and fails the job for good with this cause. */
+  default void fail(String job, String cause) {}
 }

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches a worker's disk. When the room is used up, it suspends all tasks, counts each job's
- * files, and evicts the largest job. It has its own thread, since a busy dispatcher would come too
- * late.
+ * files, and evicts the largest job of the user with the most. It has its own thread, since a busy
+ * dispatcher would come too late.
  */
 @InternalApi
 public final class ScratchGuard implements RoomWatch {
@@ -93,7 +93,7 @@ public final class ScratchGuard implements RoomWatch {
   }
 
   private Duration check(ScratchRoom room, Set<String> present) {
-    evicted.retainAll(present);
+    evicted.removeIf(job -> !present.contains(job) && !files.bytesOf(Set.of()).containsKey(job));
     long left = room.measure();
     files.processes().get().suspend(left < 0);
     if (left < 0) {
@@ -101,7 +101,8 @@ public final class ScratchGuard implements RoomWatch {
     }
     before = null;
     tell(new Enough());
-    return present.isEmpty() ? WHILE_IDLE : EvictionRules.nextCheck(left);
+    boolean idle = present.isEmpty() && !files.processes().get().exist();
+    return idle ? WHILE_IDLE : EvictionRules.nextCheck(left);
   }
 
   private Duration free(ScratchRoom room, Set<String> present) {
@@ -120,14 +121,14 @@ public final class ScratchGuard implements RoomWatch {
     }
     tell(new Freeing());
     EvictionRules.victim(shortage)
-        .ifPresent(job -> evict(job, shortage.now().get(job), room.limit()));
+        .ifPresent(job -> evict(job, present.contains(job), shortage.now().get(job), room.limit()));
     return WHILE_FREEING;
   }
 
   /** Measures last, or bytes that are freed meanwhile would be missing and belong to nobody. */
   private Shortage shortage(ScratchRoom room, Set<String> present) {
     Map<String, Long> now = files.bytesOf(present);
-    long deleting = evicted.stream().mapToLong(now::get).sum();
+    long deleting = evicted.stream().mapToLong(job -> now.getOrDefault(job, 0L)).sum();
     now.keySet().removeAll(evicted);
     if (before == null) {
       before = now;
@@ -137,12 +138,16 @@ public final class ScratchGuard implements RoomWatch {
     return new Shortage(-room.recount(), age, before, now, deleting);
   }
 
-  private void evict(String job, long bytes, String limit) {
+  private void evict(String job, boolean hasTasks, long bytes, String limit) {
     String cause = "the job's files have reached " + (bytes >> 20) + " MiB; " + limit;
-    listener.accept(new Evicted(job, cause)); // before an attempt can miss a file
-    evicted.add(job);
     before = null;
-    files.processes().get().kill(job);
+    if (hasTasks) {
+      listener.accept(new Evicted(job, cause)); // before an attempt can miss a file
+      files.processes().get().kill(job);
+    } else {
+      files.processes().get().fail(job, "no room for the chain's driver: " + cause);
+    }
+    evicted.add(job);
     try {
       Folders.delete(files.jobs().resolve(job));
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.TaskLog;
 import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.scratch.FileBytes;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
@@ -21,9 +22,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,7 +62,12 @@ public final class TaskLogFolder {
     }
   }
 
-  private record Stored(File file, long millis, long room) {}
+  private record Stored(File file, long millis, long room) {
+    /** Empty for administrators. */
+    Optional<String> owner() {
+      return JobOwner.of(file.getParentFile().getName());
+    }
+  }
 
   /** The room of a short file, which thus limits their number too. */
   private static final int BLOCK = 4 << 10;
@@ -160,7 +171,10 @@ public final class TaskLogFolder {
     trimTo(bytes() / 2);
   }
 
-  /** Deletes the logs that are too old, then the oldest until some room is free. */
+  /**
+   * Deletes the logs that are too old, then the oldest of the users with the most until some room
+   * is free.
+   */
   void trim() {
     trimTo(limits.bytes());
   }
@@ -178,11 +192,28 @@ public final class TaskLogFolder {
     // An eighth less than the limit, or each further log would need this search.
     long goal = room > limit ? limit - limit / 8 : room;
     long oldest = clock.wallMillis() - limits.age().toMillis();
+    Map<Optional<String>, Deque<Stored>> kept = new HashMap<>();
+    Map<Optional<String>, Long> held = new HashMap<>();
     for (Stored log : all) {
-      if ((room > goal || log.millis() < oldest) && log.file().delete()) {
-        room -= log.room();
-        log.file().getParentFile().delete(); // only an empty one goes
+      if (log.millis() < oldest) {
+        delete(log);
+      } else {
+        kept.computeIfAbsent(log.owner(), any -> new ArrayDeque<>()).add(log);
+        held.merge(log.owner(), log.room(), Long::sum);
       }
+    }
+    while (room > goal && !held.isEmpty()) {
+      Optional<String> most = Collections.max(held.keySet(), Comparator.comparing(held::get));
+      Stored log = kept.get(most).remove();
+      held.compute(most, (owner, bytes) -> bytes > log.room() ? bytes - log.room() : null);
+      delete(log);
+    }
+  }
+
+  private void delete(Stored log) {
+    if (log.file().delete()) {
+      room -= log.room();
+      log.file().getParentFile().delete(); // only an empty one goes
     }
   }
 

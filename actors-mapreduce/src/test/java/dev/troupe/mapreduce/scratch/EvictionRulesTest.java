@@ -27,6 +27,14 @@ class EvictionRulesTest {
   }
 
   @Test
+  void aUserWithManyJobsGivesWayBeforeOneLargerJob() {
+    String id = "-0123456789abcdef";
+    Map<String, Long> jobs =
+        Map.of("ann__a" + id, 300 * MIB, "bob__a" + id, 200 * MIB, "bob__b" + id, 201 * MIB);
+    assertThat(victim(MIB, 5, jobs, 0)).contains("bob__b" + id);
+  }
+
+  @Test
   void writesThatGoOnEndTheWait() {
     assertThat(victim(MIB, 0, BOTH, 0)).isEmpty();
     Map<String, Long> before = Map.of("small", 2 * MIB, "large", 880 * MIB);

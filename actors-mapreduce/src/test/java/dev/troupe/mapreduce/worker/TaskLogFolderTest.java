@@ -67,6 +67,16 @@ class TaskLogFolderTest {
   }
 
   @Test
+  void oneUsersLogsDoNotPushOutAnothers() throws IOException {
+    write("ann__a-0123456789abcdef", 0, "hers", Duration.ofHours(1));
+    for (int i = 0; i < 40; i++) {
+      write("bob__b-0123456789abcdef", i, "his", Duration.ofMinutes(40 - i));
+    }
+    assertThat(maps("ann__a-0123456789abcdef")).containsExactly(0);
+    assertThat(maps("bob__b-0123456789abcdef")).hasSizeLessThan(16).endsWith(39);
+  }
+
+  @Test
   void theOldestGoWhenThereAreTooManyOrTheyAreTooLarge() throws IOException {
     for (int i = 0; i < 100; i++) {
       write("job", i, "short", Duration.ofMinutes(100 - i));

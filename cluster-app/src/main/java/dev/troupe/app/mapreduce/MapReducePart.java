@@ -44,6 +44,7 @@ record MapReducePart(
       details.set("coordinates", Json.MAPPER.valueToTree(node.registryStatus()));
       damage(node.registryStatus(), mostWaiting).ifPresent(status::degrade);
     }
+    node.taskLimits().ifPresent(it -> details.set("taskLimits", Json.MAPPER.valueToTree(it)));
     String noSandbox = node.whyNoSandbox();
     if (users.hasWriterOf(JobOwner.SYSTEM) && !noSandbox.equals(Sandboxes.UNTRIED)) {
       details.put("sandbox", noSandbox.isEmpty());

@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.mapreduce.cluster.WorkerSettings;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
 import dev.troupe.mapreduce.task.child.ChildSettings;
+import dev.troupe.mapreduce.task.limits.LimitSettings;
 import dev.troupe.mapreduce.task.sandbox.SandboxSettings;
 import dev.troupe.mapreduce.worker.TaskLogFolder;
 import dev.troupe.net.audit.Audit;
@@ -43,6 +44,7 @@ public final class MapReduceService implements DeclaredService {
     ChildSettings.of(config);
     ChildSettings.keepWarm(config);
     SandboxSettings.of(config);
+    LimitSettings.of(config);
     TaskLogFolder.Limits.of(config);
   }
 

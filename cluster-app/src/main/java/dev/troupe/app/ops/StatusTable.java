@@ -37,7 +37,7 @@ public final class StatusTable {
       }
       members.forEach(member -> rows.add(row(node, memberCells(view, member))));
     }
-    return Stream.of(rows, services(view), disks(view), builds(view))
+    return Stream.of(rows, services(view), taskLimits(view), disks(view), builds(view))
         .filter(table -> !table.isEmpty())
         .map(TextTable::of)
         .collect(Collectors.joining("\n"));
@@ -49,6 +49,24 @@ public final class StatusTable {
     for (NodeView node : view.nodes()) {
       rows.add(
           Stream.concat(Stream.of(node.place().name()), node.build().cells().stream()).toList());
+    }
+    return rows;
+  }
+
+  private static List<List<String>> taskLimits(ClusterView view) {
+    List<List<String>> rows = new ArrayList<>();
+    for (NodeView node : view.nodes()) {
+      for (JsonNode limits : node.services().findValues("taskLimits")) {
+        rows.add(
+            List.of(
+                node.place().name(),
+                limits.path("enforcedBy").asText(),
+                limits.path("memoryMegabytes") + " of " + limits.path("memoryOfAllMegabytes"),
+                limits.path("processes") + " of " + limits.path("processesOfAll")));
+      }
+    }
+    if (!rows.isEmpty()) {
+      rows.add(0, List.of("NODE", "TASKS LIMITED BY", "MiB FOR ONE", "PROCESSES FOR ONE"));
     }
     return rows;
   }

@@ -15,6 +15,7 @@ import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.chain.JobKey;
+import dev.troupe.mapreduce.task.limits.LimitStatus;
 import dev.troupe.net.NodeClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,6 +196,12 @@ public final class MapReduceNode implements Extension {
   @InternalApi
   public String whyNoSandbox() {
     return worker.map(WorkerHost::whyNoSandbox).orElse("");
+  }
+
+  /** The limits of this member's tasks; empty if it has no worker. */
+  @InternalApi
+  public Optional<LimitStatus> taskLimits() {
+    return worker.map(WorkerHost::limits);
   }
 
   /** Its actors below {@code /system} that never end, for a check of health. */

@@ -20,6 +20,9 @@ import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.child.ChildSettings;
 import dev.troupe.mapreduce.task.child.ClassPath;
 import dev.troupe.mapreduce.task.child.ProcessTaskRunner;
+import dev.troupe.mapreduce.task.limits.Containers;
+import dev.troupe.mapreduce.task.limits.LimitSettings;
+import dev.troupe.mapreduce.task.limits.LimitStatus;
 import dev.troupe.mapreduce.task.sandbox.SandboxSettings;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.mapreduce.worker.TaskLogFolder;
@@ -51,6 +54,7 @@ final class MemberRunner implements TaskRunner {
   private final Duration keepWarm;
   private final TaskLogFolder logs;
   private final Sandboxes sandboxes;
+  private final Containers containers;
   private volatile TaskRunner childJvms;
   private TaskRunner ownJvm;
   private boolean closed;
@@ -70,6 +74,7 @@ final class MemberRunner implements TaskRunner {
             folder.getParent(),
             Users.get(system),
             system.dispatchers().lookup(DispatcherSelector.blocking()));
+    this.containers = new Containers(LimitSettings.of(system.settings().config()), folder);
     ProcessTaskRunner.cleanUp(folder);
   }
 
@@ -133,7 +138,8 @@ final class MemberRunner implements TaskRunner {
               classPath,
               keepWarm,
               (attempt, own) -> logs.open(attempt),
-              Optional.of(sandboxes));
+              Optional.of(sandboxes),
+              containers);
     }
     return childJvms;
   }
@@ -166,6 +172,10 @@ final class MemberRunner implements TaskRunner {
     return sandboxes.trouble();
   }
 
+  LimitStatus limits() {
+    return containers.status();
+  }
+
   private List<TaskRunner> open() {
     return closed ? List.of() : Stream.of(childJvms, ownJvm).filter(Objects::nonNull).toList();
   }
@@ -189,5 +199,6 @@ final class MemberRunner implements TaskRunner {
       closed = true;
     }
     ending.forEach(TaskRunner::close);
+    containers.close();
   }
 }

@@ -14,8 +14,8 @@ import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.cluster.driver.DriverHost;
 import dev.troupe.mapreduce.scratch.ScratchFiles;
 import dev.troupe.mapreduce.scratch.ScratchGuard;
-import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.child.Folders;
+import dev.troupe.mapreduce.task.limits.LimitStatus;
 import dev.troupe.mapreduce.worker.TaskLogFolder;
 import dev.troupe.mapreduce.worker.TaskLogServer;
 import dev.troupe.net.Address;
@@ -39,7 +39,7 @@ final class WorkerHost {
   private static final String RACK = "troupe.gfs.chunkserver.rack";
 
   private final Gfs files;
-  private final TaskRunner runner;
+  private final MemberRunner runner;
   private volatile WorkerStatus status = WorkerStatus.STARTING;
   private volatile boolean stopped;
 
@@ -112,6 +112,10 @@ final class WorkerHost {
         .onFailure(
             SupervisorStrategy.restartWithBackoff(
                 Duration.ofMillis(200), Duration.ofSeconds(10), 0.2));
+  }
+
+  LimitStatus limits() {
+    return runner.limits();
   }
 
   String whyNoSandbox() {

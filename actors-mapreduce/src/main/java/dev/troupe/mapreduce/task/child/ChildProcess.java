@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.task.child;
 import dev.troupe.mapreduce.scratch.FileBytes;
 import dev.troupe.mapreduce.scratch.ShortPath;
 import dev.troupe.mapreduce.task.TaskStatus;
+import dev.troupe.mapreduce.task.limits.Container;
+import dev.troupe.mapreduce.task.limits.Containers;
 import dev.troupe.mapreduce.task.sandbox.Sandbox;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import java.io.IOException;
@@ -29,6 +31,7 @@ final class ChildProcess {
   private static final int MOST_ANSWER_BYTES = 1 << 20;
 
   private final ProcessGroup group;
+  private final Container container;
   private final Path folder;
   private final int heapMegabytes;
   private final Supplier<TaskStatus> status;
@@ -42,12 +45,14 @@ final class ChildProcess {
 
   private ChildProcess(
       ProcessGroup group,
+      Container container,
       Path folder,
       int heapMegabytes,
       Supplier<TaskStatus> status,
       ChildSocket socket,
       Optional<Sandbox> sandbox) {
     this.group = group;
+    this.container = container;
     this.folder = folder;
     this.heapMegabytes = heapMegabytes;
     this.status = status;
@@ -66,7 +71,8 @@ final class ChildProcess {
       ChildDemand demand,
       boolean warmUp,
       Path parent,
-      Optional<Sandboxes> sandboxes)
+      Optional<Sandboxes> sandboxes,
+      Containers containers)
       throws IOException {
     boolean confined = demand.user().isPresent();
     if (confined && (sandboxes.isEmpty() || ProcessGroup.NEW_SESSION.isEmpty())) {
@@ -75,15 +81,18 @@ final class ChildProcess {
     int heap = demand.heapMegabytes();
     Path folder = Files.createTempDirectory(parent, confined ? SANDBOX : "child-"); // with mode 700
     ChildSocket socket = null;
+    Container container = null;
     Optional<Sandbox> sandbox = Optional.empty();
     try {
       socket = ChildSocket.open(folder);
+      container = containers.create();
       ProcessBuilder builder;
       Supplier<TaskStatus> status;
       if (confined) {
         sandbox = Optional.of(sandboxes.get().create(folder, demand.network()));
         status = sandbox.get()::status;
         builder = command.builder(heap, warmUp, Sandbox.TEMPORARY, Sandbox.STATUS, Sandbox.SOCKET);
+        builder.command(container.inSandbox(builder.command()));
         sandbox.get().confine(builder, command.files(), socket.path());
       } else {
         Path temporary = ShortPath.to(Files.createDirectory(folder.resolve(TEMPORARY)));
@@ -92,15 +101,19 @@ final class ChildProcess {
         status = () -> mapped;
         builder = command.builder(heap, warmUp, temporary, statusFile, socket.path());
       }
-      ProcessGroup group = ProcessGroup.start(builder, ProcessGroup.NEW_SESSION);
+      ProcessGroup group = ProcessGroup.start(builder, ProcessGroup.NEW_SESSION, container);
       group.leader().getOutputStream().close(); // a program that inherits it must not wait for it
-      ChildProcess child = new ChildProcess(group, folder, heap, status, socket, sandbox);
+      ChildProcess child =
+          new ChildProcess(group, container, folder, heap, status, socket, sandbox);
       ProcessTaskRunner.daemon(child.connection, "troupe-task-start").start();
       var unused = group.leader().onExit().thenRun(socket::close);
       return child;
     } catch (IOException e) {
       if (socket != null) {
         socket.close();
+      }
+      if (container != null) {
+        container.close();
       }
       if (sandbox.isPresent()) {
         sandbox.get().close();
@@ -120,6 +133,10 @@ final class ChildProcess {
 
   int heapMegabytes() {
     return heapMegabytes;
+  }
+
+  Container container() {
+    return container;
   }
 
   TaskStatus status() {
@@ -223,21 +240,20 @@ final class ChildProcess {
    * from a JVM that goes on, as static fields of the job may refer to them.
    */
   boolean isClean() {
-    if (sandboxed.isPresent()) {
-      return sandboxed.get().isClean();
+    if (container.isDemoted()) {
+      return false;
+    } else if (sandboxed.isPresent()) {
+      return sandboxed.get().isClean(group.programs());
     }
     String[] files = folder.resolve(TEMPORARY).toFile().list();
-    return files != null && files.length == 0 && !group.hasPrograms();
+    return files != null && files.length == 0 && group.programs().isEmpty();
   }
 
   /** The bytes in its folder, and in the unlinked files that it and its programs keep open. */
   long temporaryBytes() {
     FileBytes bytes =
         sandbox().map(Sandbox::bytes).orElseGet(() -> new FileBytes().addFolder(folder));
-    sandboxed
-        .map(SandboxedChild::processes)
-        .orElseGet(group::members)
-        .forEach(process -> bytes.addUnlinked(process.pid(), folder));
+    group.members().forEach(process -> bytes.addUnlinked(process.pid(), folder));
     return bytes.sum();
   }
 
@@ -259,6 +275,7 @@ final class ChildProcess {
   /** Ends it if it still lives, and deletes its files. */
   void close() throws IOException {
     end();
+    container.close();
     socket.close();
     try {
       channel().close();

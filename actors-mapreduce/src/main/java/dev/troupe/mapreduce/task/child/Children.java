@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce.task.child;
 
 import dev.troupe.mapreduce.scratch.JobProcesses;
+import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.limits.Containers;
 import dev.troupe.mapreduce.task.sandbox.Sandbox;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +47,7 @@ final class Children implements JobProcesses {
   private final Duration keepIdle;
   private final Duration keepWarm;
   private final Optional<Sandboxes> sandboxes;
+  private final Containers containers;
   private final List<Idle> idle = new ArrayList<>();
 
   /** The job of each JVM that runs a task, or has loaded a job's classes. */
@@ -67,8 +71,10 @@ final class Children implements JobProcesses {
       ChildCommand command,
       Duration keepIdle,
       Duration keepWarm,
-      Optional<Sandboxes> sandboxes) {
+      Optional<Sandboxes> sandboxes,
+      Containers containers) {
     this.sandboxes = sandboxes;
+    this.containers = containers;
     this.folder = folder;
     this.command = command;
     this.keepIdle = keepIdle;
@@ -92,7 +98,8 @@ final class Children implements JobProcesses {
       }
     }
     try {
-      return ChildProcess.start(command, demand, false, folder, sandboxes).claim(demand);
+      return ChildProcess.start(command, demand, false, folder, sandboxes, containers)
+          .claim(demand);
     } catch (IOException e) {
       count(owner, -1);
       throw e;
@@ -150,6 +157,11 @@ final class Children implements JobProcesses {
   }
 
   @Override
+  public boolean exist() {
+    return !jobs.isEmpty();
+  }
+
+  @Override
   public void suspend(boolean suspended) {
     synchronized (jobs) { // the other lock is held while a JVM starts
       jobs.keySet().forEach(child -> child.suspend(suspended));
@@ -158,10 +170,17 @@ final class Children implements JobProcesses {
 
   @Override
   public void kill(String job) {
+    forEachOf(job, ChildProcess::kill);
+  }
+
+  @Override
+  public void fail(String job, String cause) {
+    forEachOf(job, child -> child.container().fail(Fault.of(Fault.Kind.BAD_JOB, cause)));
+  }
+
+  private void forEachOf(String job, Consumer<ChildProcess> action) {
     synchronized (jobs) {
-      jobs.keySet().stream()
-          .filter(child -> job.equals(jobs.get(child)))
-          .forEach(ChildProcess::kill);
+      jobs.keySet().stream().filter(child -> job.equals(jobs.get(child))).forEach(action);
     }
   }
 
@@ -197,7 +216,8 @@ final class Children implements JobProcesses {
     if (closed || keepWarm.isZero() || warm >= mostBusy) {
       return false;
     }
-    ChildProcess child = ChildProcess.start(command, lastDemand, true, folder, sandboxes);
+    ChildProcess child =
+        ChildProcess.start(command, lastDemand, true, folder, sandboxes, containers);
     return idle.add(new Idle(Optional.empty(), child, System.nanoTime() + keepWarm.toNanos()));
   }
 
@@ -230,6 +250,10 @@ final class Children implements JobProcesses {
     synchronized (this) {
       closed = true;
     }
+    endIdle();
+  }
+
+  void endIdle() {
     end(one -> true);
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.child;
 
+import dev.troupe.mapreduce.task.limits.Container;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -7,16 +8,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * A process with all programs that it starts. Where the system allows, the process leads a session
- * and a process group of its own, so that programs whose parent has ended are found too. Elsewhere
- * only its descendants are known.
+ * and a process group of its own, so that programs whose parent has ended are found too. Its {@link
+ * Container} also knows those that have left both.
  */
 final class ProcessGroup {
 
@@ -26,34 +28,54 @@ final class ProcessGroup {
   static final List<String> NEW_SESSION = withSetsid().or(ProcessGroup::withPerl).orElse(List.of());
 
   private static final Path SHELL = Path.of("/bin/sh");
-  private static final Path PROC = Path.of("/proc");
   private static final Duration TO_DIE = Duration.ofSeconds(10);
+
+  /** Programs outside the process group can start others until each is killed by itself. */
+  private static final int MOST_ROUNDS = 20;
 
   /**
    * Sends the group each signal that a line names. Kills it after KILL, or when its input ends
    * because the node has died. In that case it also looks for the session's other groups, such as
-   * {@code timeout} makes. A process's name may have line breaks, so only the last line of its stat
-   * has the numbers.
+   * {@code timeout} makes, and for daemons, by the {@link Container#traces} after the leader's pid.
+   * A process's name may have line breaks, so only the last line of its stat has the numbers.
    */
   private static final String WATCHDOG =
       """
-      while read -r line && [ "$line" != KILL ]; do kill "-$line" "-$1"; done
-      [ "$line" = KILL ] || for stat in /proc/[0-9]*/stat; do
+      leader=$1 mark=$2
+      shift 2
+      while read -r line && [ "$line" != KILL ]; do kill "-$line" "-$leader"; done
+      kill -9 "-$leader"
+      [ "$line" != KILL ] || exit
+      in_session() { [ "$4" = "$leader" ] && kill -9 "-$3"; }
+      for stat in /proc/[0-9]*/stat; do
         line=
         while read -r part; do line=$part; done < "$stat"
-        set -- "$1" ${line##*) }
-        [ "$5" = "$1" ] && kill -9 "-$4"
+        in_session ${line##*) }
       done
-      kill -9 "-$1"
+      for round in 1 2 3 4 5; do
+        found=
+        for file in $(grep -lsF "$mark" /proc/[0-9]*/environ); do
+          file=${file#/proc/} found=yes
+          kill -9 "${file%/environ}"
+        done
+        for group; do
+          while read -r pid; do kill -9 "$pid"; done < "$group/cgroup.procs"
+          rmdir "$group" || [ ! -d "$group" ] || found=yes
+        done
+        [ -n "$found" ] || exit
+        sleep 1
+      done
       """;
 
   private final Process leader;
+  private final Container container;
   private final Optional<Process> watchdog;
   private boolean killed;
   private boolean suspended;
 
-  private ProcessGroup(Process leader, Optional<Process> watchdog) {
+  private ProcessGroup(Process leader, Container container, Optional<Process> watchdog) {
     this.leader = leader;
+    this.container = container;
     this.watchdog = watchdog;
   }
 
@@ -76,25 +98,27 @@ final class ProcessGroup {
   }
 
   /**
-   * Starts the builder's command.
+   * Starts the builder's command in the container.
    *
    * @param newSession {@link #NEW_SESSION}, but for tests
    */
-  static ProcessGroup start(ProcessBuilder builder, List<String> newSession) throws IOException {
+  static ProcessGroup start(ProcessBuilder builder, List<String> newSession, Container container)
+      throws IOException {
+    container.confine(builder);
     Process leader = builder.command(after(newSession, builder.command())).start();
     if (newSession.isEmpty() || !Files.isExecutable(SHELL)) {
-      return new ProcessGroup(leader, Optional.empty()).endingWithLeader();
+      return new ProcessGroup(leader, container, Optional.empty()).endingWithLeader();
     }
     // In a session of its own too, or a signal to the node's group would end it with the node.
     List<String> script =
         List.of(SHELL.toString(), "-c", WATCHDOG, "troupe-watchdog", Long.toString(leader.pid()));
     ProcessBuilder watchdog =
-        new ProcessBuilder(after(newSession, script))
+        new ProcessBuilder(after(newSession, after(script, container.traces())))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectErrorStream(true);
-    watchdog.environment().clear();
+    watchdog.environment().keySet().retainAll(List.of("PATH"));
     try {
-      return new ProcessGroup(leader, Optional.of(watchdog.start())).endingWithLeader();
+      return new ProcessGroup(leader, container, Optional.of(watchdog.start())).endingWithLeader();
     } catch (IOException e) {
       leader.destroyForcibly();
       throw e;
@@ -103,6 +127,7 @@ final class ProcessGroup {
 
   /** A later kill could hit another process that has got the leader's pid by then. */
   private ProcessGroup endingWithLeader() {
+    container.started(leader, this::kill);
     var unused = leader.onExit().thenRun(this::kill);
     return this;
   }
@@ -115,39 +140,9 @@ final class ProcessGroup {
     return leader;
   }
 
-  /** Whether a program runs that the leader has started. */
-  boolean hasPrograms() {
-    return hasProc() ? !programs().isEmpty() : leader.children().findAny().isPresent();
-  }
-
-  private static boolean hasProc() {
-    return Files.isReadable(PROC.resolve("self/stat"));
-  }
-
-  /** The leader's children and the members of its session, as far as Linux lists them. */
-  private List<ProcessHandle> programs() {
-    String[] names = hasProc() ? PROC.toFile().list() : null;
-    String own = Long.toString(leader.pid());
-    List<ProcessHandle> found = new ArrayList<>();
-    for (String name : names == null ? new String[0] : names) {
-      if (Character.isDigit(name.charAt(0)) && !name.equals(own) && runsUnder(name, own)) {
-        ProcessHandle.of(Long.parseLong(name)).ifPresent(found::add);
-      }
-    }
-    return found;
-  }
-
-  /** proc(5): after the name in parentheses come the state, the parent, the group, the session. */
-  private static boolean runsUnder(String pid, String leader) {
-    try {
-      String stat = Files.readString(PROC.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1);
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 5);
-      return fields.length == 5
-          && !fields[0].equals("Z")
-          && (fields[1].equals(leader) || fields[3].equals(leader));
-    } catch (IOException hasEnded) {
-      return false;
-    }
+  /** The programs that the leader has started, and that still run. */
+  List<ProcessHandle> programs() {
+    return container.programs();
   }
 
   List<ProcessHandle> members() {
@@ -175,12 +170,15 @@ final class ProcessGroup {
       return;
     }
     killed = true;
-    List<ProcessHandle> descendants = leader.descendants().toList();
+    List<ProcessHandle> programs = programs();
     leader.toHandle().destroyForcibly(); // the Process would also drop what is in its pipes
-    descendants.forEach(ProcessHandle::destroyForcibly);
-    programs().forEach(ProcessHandle::destroyForcibly);
     // Only a signal to the whole group also reaches a program that is just being started.
     watchdog.ifPresent(ProcessGroup::tellToKill);
+    Set<ProcessHandle> signalled = new HashSet<>();
+    for (int round = 0; round < MOST_ROUNDS && signalled.addAll(programs); round++) {
+      programs.forEach(ProcessHandle::destroyForcibly);
+      programs = programs();
+    }
   }
 
   private static void tellToKill(Process watchdog) {

@@ -13,6 +13,8 @@ import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.child.ChildOrder.Work;
+import dev.troupe.mapreduce.task.limits.Containers;
+import dev.troupe.mapreduce.task.limits.LimitSettings;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.mapreduce.task.sandbox.UntrustedFiles;
 import java.io.IOException;
@@ -64,6 +66,7 @@ public final class ProcessTaskRunner implements TaskRunner {
   private final Logs logs;
   private final Children children;
   private final Optional<Sandboxes> sandboxes;
+  private final Containers containers;
   private volatile boolean cold = true;
   private volatile Work lastWork = Work.TEXT;
   private final Map<AttemptId, Attempt> attempts = new ConcurrentHashMap<>();
@@ -100,7 +103,14 @@ public final class ProcessTaskRunner implements TaskRunner {
   public ProcessTaskRunner(
       Path folder, ChildSettings settings, List<Path> classPath, Duration keepWarm, Logs logs)
       throws IOException {
-    this(folder, settings, classPath, keepWarm, logs, Optional.empty());
+    this(
+        folder,
+        settings,
+        classPath,
+        keepWarm,
+        logs,
+        Optional.empty(),
+        new Containers(LimitSettings.WITHOUT_NODE, folder));
   }
 
   /** Without sandboxes it fails the tasks of users' jobs. */
@@ -111,9 +121,11 @@ public final class ProcessTaskRunner implements TaskRunner {
       List<Path> classPath,
       Duration keepWarm,
       Logs logs,
-      Optional<Sandboxes> sandboxes)
+      Optional<Sandboxes> sandboxes,
+      Containers containers)
       throws IOException {
     this.sandboxes = sandboxes;
+    this.containers = containers;
     this.settings = settings;
     this.classPathJobs = !classPath.isEmpty();
     this.logs = logs;
@@ -123,7 +135,9 @@ public final class ProcessTaskRunner implements TaskRunner {
             new ChildCommand(classPath),
             settings.keepIdle(),
             keepWarm,
-            sandboxes);
+            sandboxes,
+            containers);
+    containers.onShortage(children::endIdle);
   }
 
   private static OutputStream logInFolder(AttemptId attempt, Path folder) throws IOException {
@@ -212,19 +226,28 @@ public final class ProcessTaskRunner implements TaskRunner {
     Optional<String> user = JobOwner.of(job);
     boolean network =
         user.flatMap(name -> sandboxes.map(it -> it.allowsNetwork(name))).orElse(false);
+    int heap = containers.heapFor(attempt.job().heapMegabytes());
     ChildProcess child;
     try {
-      child = children.take(owner, new ChildDemand(attempt.job().heapMegabytes(), user, network));
+      child = children.take(owner, new ChildDemand(heap, user, network));
     } catch (IOException e) {
       return ChildAnswer.of(Fault.of(Fault.Kind.DISK, "no JVM can be started for the task: " + e));
     }
     children.assign(child, job, pipeline);
+    child.container().begin(user.orElse(job));
     AttemptOutput output = child.printTo(log, settings.logBytes());
     ChildAnswer answer = runIn(child, attempt, output);
     output.finish();
     Fault verdict = attempt.finish();
+    Optional<Fault> own = Optional.ofNullable(answer).flatMap(ChildAnswer::fault);
+    Optional<Fault> overLimit = child.container().end(own);
     if (verdict != null) {
       answer = ChildAnswer.of(verdict);
+    } else if (overLimit.isPresent()) {
+      answer = ChildAnswer.of(overLimit.get());
+    } else if (heap < attempt.job().heapMegabytes()
+        && own.filter(fault -> fault.kind() == Fault.Kind.OUT_OF_MEMORY).isPresent()) {
+      answer = ChildAnswer.of(containers.heapCut(attempt.job().heapMegabytes()));
     } else if (output.isTooMuch()) {
       String text = "the task prints more than troupe.mapreduce.task.log-limit allows";
       answer =

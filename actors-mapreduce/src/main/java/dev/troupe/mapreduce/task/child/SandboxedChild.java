@@ -81,13 +81,8 @@ final class SandboxedChild {
             .orElseThrow(() -> new IOException("its answer is of another task")));
   }
 
-  /** Daemons too, since orphans stay below the sandbox's first process. */
-  List<ProcessHandle> processes() {
-    return bubblewrap.descendants().toList();
-  }
-
-  boolean isClean() {
-    return sandbox.isClean() && processes().size() <= OWN_PROCESSES;
+  boolean isClean(List<ProcessHandle> processes) {
+    return sandbox.isClean() && processes.size() <= OWN_PROCESSES;
   }
 
   void close() throws IOException {

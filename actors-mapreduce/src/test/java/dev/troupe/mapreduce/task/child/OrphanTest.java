@@ -27,10 +27,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("processes")
 class OrphanTest {
 
-  /** Two are in groups of their own, and the last has a line break in its name. */
+  /** Two are in groups of their own, one has a line break in its name, and the last is a daemon. */
   private static final String ORPHANS =
       "a=$(sleep 100 >&2 & echo $!); b=$(timeout 100 sleep 100 >&2 & echo $!); "
-          + "c=$(perl -e 'setpgrp; $0 = \"x\\ny\"; print $$; close STDOUT; sleep 100' &); ";
+          + "c=$(perl -e 'setpgrp; $0 = \"x\\ny\"; print $$; close STDOUT; sleep 100' &); "
+          + "d=$(setsid sleep 100 >&2 & echo $!); ";
 
   @TempDir Path folder;
 
@@ -56,12 +57,12 @@ class OrphanTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "kill -STOP $PPID; "})
   void theyEndWithTheirNode(String freeze) throws Exception {
-    String script = ORPHANS + freeze + "echo running $PPID $$ $a $b $c; exec sleep 100";
+    String script = ORPHANS + freeze + "echo running $PPID $$ $a $b $c $d; exec sleep 100";
     try (JavaProcess node =
         JavaProcess.of(Node.class).args(folder.toString(), script).in(folder, "node").start()) {
       String line = node.awaitLine("running", Duration.ofMinutes(1));
       List<Long> pids = Stream.of(line.strip().split(" ")).skip(1).map(Long::valueOf).toList();
-      assertThat(pids).hasSize(5);
+      assertThat(pids).hasSize(6);
       Await.until("their start", () -> pids.stream().allMatch(Scripts::runs));
       node.kill9();
       pids.forEach(Scripts::awaitEnd);

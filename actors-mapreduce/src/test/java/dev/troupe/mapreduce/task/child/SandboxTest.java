@@ -17,6 +17,8 @@ import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TestJobs;
+import dev.troupe.mapreduce.task.limits.Containers;
+import dev.troupe.mapreduce.task.limits.LimitSettings;
 import dev.troupe.mapreduce.task.sandbox.SandboxSettings;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.net.users.Right;
@@ -113,7 +115,8 @@ class SandboxTest {
             ClassPath.placeOf(SandboxTest.class).stream().toList(),
             Duration.ZERO,
             (attempt, own) -> OutputStream.nullOutputStream(),
-            Optional.of(sandboxes));
+            Optional.of(sandboxes),
+            new Containers(LimitSettings.WITHOUT_NODE, top));
     files = new SplitRun(runner, top, 1 << 20);
   }
 
@@ -190,7 +193,8 @@ class SandboxTest {
             new ChildCommand(List.of()),
             hour,
             hour,
-            Optional.of(sandboxes("")));
+            Optional.of(sandboxes("")),
+            new Containers(LimitSettings.WITHOUT_NODE, top));
     List<ChildProcess> taken = new ArrayList<>();
     for (Optional<String> user :
         List.of(

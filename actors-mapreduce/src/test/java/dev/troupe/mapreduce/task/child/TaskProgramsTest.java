@@ -79,8 +79,9 @@ class TaskProgramsTest {
   @Test
   void programsEndWithATaskThatEndsWell() throws Exception {
     // Their shell ends, so they are no descendants; timeout also makes a group of its own.
-    long first = run("sleep 100 & echo $!; timeout 100 sleep 100 & echo $!", Map.of());
-    awaitEndOfPidsInLog(2);
+    String daemon = "echo $(setsid sh -c 'echo $$; exec sleep 100 >&2' &)";
+    long first = run("sleep 100 & echo $!; timeout 100 sleep 100 & echo $!; " + daemon, Map.of());
+    awaitEndOfPidsInLog(3);
     assertThat(run("true", Map.of())).isNotEqualTo(first);
   }
 

@@ -18,6 +18,8 @@ import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TestJobs;
+import dev.troupe.mapreduce.task.limits.Containers;
+import dev.troupe.mapreduce.task.limits.LimitSettings;
 import dev.troupe.testing.Await;
 import java.io.File;
 import java.io.IOException;
@@ -159,7 +161,12 @@ class WarmChildrenTest {
   void aJobThatHadNoTaskHereWarmsNoJvm() throws Exception {
     start(LONG);
     new Children(
-            folder.resolve("children"), new ChildCommand(List.of()), LONG, LONG, Optional.empty())
+            folder.resolve("children"),
+            new ChildCommand(List.of()),
+            LONG,
+            LONG,
+            Optional.empty(),
+            new Containers(LimitSettings.WITHOUT_NODE, folder))
         .endJob("far");
 
     assertThat(jvms()).isEmpty();
@@ -243,7 +250,13 @@ class WarmChildrenTest {
     start(LONG);
     Path parent = folder.resolve("children");
     Children children =
-        new Children(parent, new ChildCommand(List.of()), LONG, LONG, Optional.empty());
+        new Children(
+            parent,
+            new ChildCommand(List.of()),
+            LONG,
+            LONG,
+            Optional.empty(),
+            new Containers(LimitSettings.WITHOUT_NODE, folder));
     ChildOrder order =
         ChildOrder.toRehearse(new EngineSettings(1 << 20, 2, false), ChildOrder.Work.TEXT);
     ChildProcess busy =
