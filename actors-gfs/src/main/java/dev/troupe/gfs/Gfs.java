@@ -156,6 +156,38 @@ public interface Gfs extends AutoCloseable {
     return unsupported("contentSummary");
   }
 
+  /**
+   * Limits what a folder may hold, with all below it. From then on a request that would exceed a
+   * limit fails with {@link Refusal#NO_ROOM}, and has an {@link GfsException#exceededQuota()}. A
+   * limit may be below the present use.
+   *
+   * @param bytes see {@link Quota}; {@link Quota#NONE} clears the limit, and {@link
+   *     Quota#UNCHANGED} keeps it
+   * @param files likewise
+   */
+  default CompletionStage<Quota> setQuota(String path, long bytes, long files) {
+    return unsupported("setQuota");
+  }
+
+  /** The quotas that hold for a path, which need not be there: its own, and those above it. */
+  default CompletionStage<List<Quota>> quotas(String path) {
+    return CompletableFuture.completedFuture(List.of());
+  }
+
+  /** The quotas of the folders below a path, sorted by path. */
+  default Source<Quota, NotUsed> quotasBelow(String path) {
+    return Source.empty();
+  }
+
+  /**
+   * Makes a folder in which files wait for their move to a target. Until it is gone, it counts
+   * towards the quotas that hold for the target now.
+   */
+  @InternalApi
+  default CompletionStage<Done> makeStagingFolder(String path, String target) {
+    return mkdirs(path);
+  }
+
   /** Sets how many replicas a file's chunks have. The master adds or removes them afterwards. */
   default CompletionStage<Done> setReplication(String path, int replication) {
     return unsupported("setReplication");

@@ -223,4 +223,16 @@ public sealed interface GfsEvent extends KryoMessage {
   /** A packed file has the chunk of a draft instead of its range, and the draft is gone. */
   @InternalApi
   record Unpacked(long fileId, long draftId) implements PackEvent {}
+
+  /** Folders have quotas. c132f717 cannot read these events. */
+  @InternalApi
+  sealed interface QuotaEvent extends GfsEvent {}
+
+  /** A path has these limits, as in {@link Quota}. */
+  @InternalApi
+  record QuotaSet(String path, long bytes, long files) implements QuotaEvent {}
+
+  /** A staging folder counts towards the quotas of these paths, until it is gone. */
+  @InternalApi
+  record FolderCharged(String path, List<String> quotas) implements QuotaEvent {}
 }

@@ -1,6 +1,8 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.common.RefusalTexts;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -64,6 +66,14 @@ public final class GfsException extends RuntimeException {
         : failure != null && isDenial(failure.getCause());
   }
 
+  /** Whether this failure, or one of its causes, has an {@link #exceededQuota}. */
+  @InternalApi
+  public static boolean isOverQuota(Throwable failure) {
+    return failure instanceof GfsException refused
+        ? refused.exceededQuota().isPresent()
+        : failure != null && isOverQuota(failure.getCause());
+  }
+
   /** It neither fills a terminal nor gives it orders, whatever the path is. */
   private static String message(String given, String text) {
     String path = given.replaceAll("\\p{Cntrl}", "?");
@@ -87,6 +97,16 @@ public final class GfsException extends RuntimeException {
   /** Whether a read has met a lost chunk: it fails in the same way until a holder is back. */
   public boolean isChunkLost() {
     return chunkLost;
+  }
+
+  /** Which limit of a {@link Quota} is the cause of a {@link Refusal#NO_ROOM}, if any. */
+  public Optional<Quota.Limit> exceededQuota() {
+    if (why == Refusal.NO_ROOM && getMessage().contains(RefusalTexts.BYTE_QUOTA)) {
+      return Optional.of(Quota.Limit.BYTES);
+    }
+    return why == Refusal.NO_ROOM && getMessage().contains(RefusalTexts.FILE_QUOTA)
+        ? Optional.of(Quota.Limit.FILES)
+        : Optional.empty();
   }
 
   /** The file or folder that the request was about. */

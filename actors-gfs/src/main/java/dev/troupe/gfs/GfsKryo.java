@@ -186,6 +186,11 @@ public final class GfsKryo implements KryoModule {
     table.add(70_151, GfsMessage.ReplicaFile.class);
     table.add(70_152, GfsMessage.ReplicaRoom.class);
     registerPacks(table);
+    table.add(70_180, Quota.class);
+    table.add(70_181, GfsMessage.SetQuota.class);
+    table.add(70_182, GfsMessage.QuotaListing.class);
+    table.add(70_183, GfsEvent.QuotaSet.class);
+    table.add(70_184, GfsEvent.FolderCharged.class);
   }
 
   private static void registerPacks(KryoTable table) {

@@ -65,8 +65,20 @@ public sealed interface GfsMessage extends KryoMessage {
   @InternalApi
   record Answers(List<Answer> all) implements ToClient {}
 
-  /** Makes a folder, and those above it that are missing. Answer: {@link Done}. */
-  record MakeFolder(Address replyTo, long id, String path) implements MasterRequest {}
+  /**
+   * Makes a folder, and those above it that are missing. Answer: {@link Done}.
+   *
+   * @param chargedTo null, or a path towards whose quotas the folder is to count
+   */
+  @Growing
+  record MakeFolder(Address replyTo, long id, String path, String chargedTo)
+      implements MasterRequest {
+
+    /** One that counts only where it is. */
+    public MakeFolder(Address replyTo, long id, String path) {
+      this(replyTo, id, path, null);
+    }
+  }
 
   /**
    * Makes a file of records, and the folders above it that are missing. Answer: {@link Status}. One
@@ -236,6 +248,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param path which the file must still have, so that nothing is appended to one that was renamed
    *     or replaced; null for a file without a path
    * @param knowsOrigins whether the client knows {@link FileStatus#originId()}
+   * @param target the path that a draft is to get, for the sake of its quotas; or null
    */
   @Growing
   record AskLease(
@@ -245,8 +258,21 @@ public sealed interface GfsMessage extends KryoMessage {
       int chunk,
       long failedVersion,
       String path,
-      boolean knowsOrigins)
+      boolean knowsOrigins,
+      String target)
       implements MasterRequest {
+
+    /** Without a target. */
+    public AskLease(
+        Address replyTo,
+        long id,
+        long fileId,
+        int chunk,
+        long failedVersion,
+        String path,
+        boolean knowsOrigins) {
+      this(replyTo, id, fileId, chunk, failedVersion, path, knowsOrigins, null);
+    }
 
     /** From a client of this release. */
     public AskLease(
@@ -319,9 +345,32 @@ public sealed interface GfsMessage extends KryoMessage {
   @InternalApi
   record Purged(long id, int count, boolean more) implements Answer {}
 
-  /** Answer: {@link Summary}. */
+  /**
+   * Answer: {@link Summary}.
+   *
+   * @param wantsQuotas whether a master that knows quotas is to answer by {@link QuotaListing}
+   * @param belowAfter null for the quotas that hold for the path; for those below it, the path
+   *     behind which to begin, or empty for the first page
+   */
+  @Growing
   @InternalApi
-  record Summarize(Address replyTo, long id, String path) implements MasterRequest {}
+  record Summarize(Address replyTo, long id, String path, boolean wantsQuotas, String belowAfter)
+      implements MasterRequest {
+
+    /** Without the question about quotas. */
+    public Summarize(Address replyTo, long id, String path) {
+      this(replyTo, id, path, false, null);
+    }
+  }
+
+  /** As {@link Gfs#setQuota}. Answer: {@link QuotaListing}. No master of c132f717 can read it. */
+  @InternalApi
+  record SetQuota(Address replyTo, long id, String path, long bytes, long files)
+      implements NewRequest {}
+
+  /** One page, sorted by path; {@code more} if there may be another one. */
+  @InternalApi
+  record QuotaListing(long id, List<Quota> quotas, boolean more) implements Answer {}
 
   /** Of a path and all below it. */
   @InternalApi

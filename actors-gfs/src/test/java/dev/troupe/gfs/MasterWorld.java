@@ -44,6 +44,9 @@ public final class MasterWorld implements AutoCloseable {
   /** The lowest limit of the other voters. */
   int mostFiles = Integer.MAX_VALUE;
 
+  /** Whether all nodes run a release with quotas. */
+  boolean readQuotas = true;
+
   private final Peers peers =
       new Peers() {
         @Override
@@ -54,6 +57,11 @@ public final class MasterWorld implements AutoCloseable {
         @Override
         public List<String> expected() {
           return expected;
+        }
+
+        @Override
+        public boolean readQuotas() {
+          return readQuotas;
         }
 
         @Override

@@ -525,6 +525,18 @@ public final class GfsJobFiles implements JobFiles {
     return said(orIfMissing(gfs.deleteForGood(path, true), Done::getInstance));
   }
 
+  @Override
+  @InternalApi
+  public CompletionStage<Done> chargeTo(String output, String folder) {
+    return said(
+        gfs.quotas(output)
+            .thenCompose(
+                quotas ->
+                    quotas.isEmpty()
+                        ? CompletableFuture.completedFuture(Done.getInstance())
+                        : gfs.makeStagingFolder(folder, output)));
+  }
+
   // ---- failures
 
   @InternalApi
@@ -558,6 +570,7 @@ public final class GfsJobFiles implements JobFiles {
           }
           boolean lasting =
               cause instanceof InvalidJobException
+                  || GfsException.isOverQuota(cause)
                   || (cause instanceof GfsException refused
                       && (LASTING.contains(refused.why()) || refused.isChunkLost()));
           String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();

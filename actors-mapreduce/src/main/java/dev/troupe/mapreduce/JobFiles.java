@@ -186,6 +186,15 @@ public interface JobFiles {
   /** Deletes a file, or a folder with all that is in it; what is not there is fine. */
   CompletionStage<Done> delete(String path);
 
+  /**
+   * Lets a job's or chain's own folder count towards the quotas of its output, if that has any. The
+   * work then fails as soon as it has written too much.
+   */
+  @InternalApi
+  default CompletionStage<Done> chargeTo(String output, String folder) {
+    return CompletableFuture.completedFuture(Done.getInstance());
+  }
+
   /** The names of what is in a folder; none if it is not there. */
   CompletionStage<List<String>> names(String folder);
 

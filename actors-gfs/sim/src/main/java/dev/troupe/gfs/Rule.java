@@ -20,5 +20,10 @@ final class Rule {
 
   static final String COMPACTED = "deleted small files give their room back, and compaction ends";
 
+  static final String WITHIN_QUOTA = "a folder stays within its quota";
+  static final String RECOUNT = "a quota's use is what its files and folders add up to";
+  static final String DELETED_WITHIN_QUOTA = "a folder's deletions stay within its quota";
+  static final String ROOM_BACK = "whoever deletes gets the room back";
+
   private Rule() {}
 }

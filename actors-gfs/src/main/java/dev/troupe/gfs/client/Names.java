@@ -10,9 +10,12 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.DeletedListing;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Purged;
+import dev.troupe.gfs.GfsMessage.QuotaListing;
 import dev.troupe.gfs.GfsMessage.SetAttributes;
+import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.PackRange;
+import dev.troupe.gfs.common.RefusalTexts;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.net.Address;
 import java.util.List;
@@ -25,7 +28,9 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
 
-/** The calls of {@link Gfs} about deleted files and attributes, which need only the master. */
+/**
+ * The calls of {@link Gfs} about deleted files, quotas and attributes, which need only the master.
+ */
 abstract class Names implements Gfs {
 
   /** Fails with a {@link GfsException} about the path if the master refuses. */
@@ -123,6 +128,57 @@ abstract class Names implements Gfs {
   public CompletionStage<ContentSummary> contentSummary(String path) {
     return askMaster(path, (self, id) -> new GfsMessage.Summarize(self, id, path))
         .thenApply(answer -> ((GfsMessage.Summary) answer).content());
+  }
+
+  /** An older master would not answer the request, so it is first asked one that it can read. */
+  @Override
+  public CompletionStage<Quota> setQuota(String path, long bytes, long files) {
+    return askMaster(path, (self, id) -> new GfsMessage.Summarize(self, id, "/", true, null))
+        .thenCompose(
+            known ->
+                known instanceof QuotaListing
+                    ? askMaster(
+                        path, (self, id) -> new GfsMessage.SetQuota(self, id, path, bytes, files))
+                    : CompletableFuture.failedStage(
+                        new GfsException(Refusal.BAD_REQUEST, path, RefusalTexts.NO_QUOTAS_YET)))
+        .thenApply(answer -> ((QuotaListing) answer).quotas().get(0));
+  }
+
+  @Override
+  public CompletionStage<List<Quota>> quotas(String path) {
+    return quotas(path, null).thenApply(QuotaListing::quotas);
+  }
+
+  /** An older master answers with the path's totals, or misses the path. It has no quotas. */
+  private CompletionStage<QuotaListing> quotas(String path, String belowAfter) {
+    QuotaListing none = new QuotaListing(0, List.of(), false);
+    return askMaster(path, (self, id) -> new GfsMessage.Summarize(self, id, path, true, belowAfter))
+        .thenApply(answer -> answer instanceof QuotaListing page ? page : none)
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof GfsException no
+                        && (no.why() == Refusal.NOT_FOUND || no.why() == Refusal.NOT_A_FOLDER)
+                    ? CompletableFuture.completedStage(none)
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  @Override
+  public Source<Quota, NotUsed> quotasBelow(String path) {
+    return Source.unfoldAsync(new QuotaListing(0, List.of(), true), last -> quotasAfter(path, last))
+        .mapConcat(quotas -> quotas);
+  }
+
+  private CompletionStage<Optional<Pair<QuotaListing, List<Quota>>>> quotasAfter(
+      String path, QuotaListing before) {
+    String after = before.quotas().stream().map(Quota::path).reduce("", (one, next) -> next);
+    return before.more()
+        ? quotas(path, after).thenApply(page -> Optional.of(Pair.create(page, page.quotas())))
+        : CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<Done> makeStagingFolder(String path, String target) {
+    return change(target, (self, id) -> new GfsMessage.MakeFolder(self, id, path, target));
   }
 
   @Override

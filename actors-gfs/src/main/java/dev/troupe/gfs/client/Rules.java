@@ -20,7 +20,7 @@ final class Rules {
   private Rules() {}
 
   static boolean isFinal(Refused refused) {
-    return !passes(refused.why()) || refused.text().startsWith(RefusalTexts.FULL);
+    return !passes(refused.why()) || RefusalTexts.isFinal(refused.text());
   }
 
   /** Whether a request that was refused so may succeed a little later, without a change. */

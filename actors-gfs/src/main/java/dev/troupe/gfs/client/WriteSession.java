@@ -254,7 +254,9 @@ final class WriteSession implements FileWrite {
     master.ask(
         path,
         progressNanos,
-        (self, id) -> new GfsMessage.AskLease(self, id, file.fileId(), chunk, failedVersion),
+        (self, id) ->
+            new GfsMessage.AskLease(
+                self, id, file.fileId(), chunk, failedVersion, null, true, path),
         this::leased,
         this::fail);
   }

@@ -41,6 +41,14 @@ public record FolderRow(
   public record Totals(long files, long folders, long records, long length, long space) {
     public static final Totals NONE = new Totals(0, 0, 0, 0, 0);
 
+    public static Totals unpack(Unpacker in) {
+      return new Totals(in.number(), in.number(), in.number(), in.number(), in.number());
+    }
+
+    public Packer pack(Packer out) {
+      return out.number(files).number(folders).number(records).number(length).number(space);
+    }
+
     public ContentSummary summary() {
       return new ContentSummary(files, folders, length, space);
     }
@@ -62,27 +70,12 @@ public record FolderRow(
   public static FolderRow unpack(long id, byte[] bytes) {
     Unpacker in = new Unpacker(bytes);
     return new FolderRow(
-        id,
-        FileRow.unpack(in),
-        in.number(),
-        in.text(),
-        in.number(),
-        new Totals(in.number(), in.number(), in.number(), in.number(), in.number()),
-        in.count());
+        id, FileRow.unpack(in), in.number(), in.text(), in.number(), Totals.unpack(in), in.count());
   }
 
   public byte[] pack() {
-    return FileRow.pack(new Packer(64), attributes)
-        .number(parent)
-        .text(name)
-        .number(modifiedMillis)
-        .number(below.files)
-        .number(below.folders)
-        .number(below.records)
-        .number(below.length)
-        .number(below.space)
-        .number(longest)
-        .toBytes();
+    Packer out = FileRow.pack(new Packer(64), attributes).number(parent).text(name);
+    return below.pack(out.number(modifiedMillis)).number(longest).toBytes();
   }
 
   public FileStatus status(String path) {

@@ -1,6 +1,7 @@
 package dev.troupe.gfs.common;
 
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.rights.UserRights;
 import dev.troupe.net.audit.Action;
@@ -11,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The audit log's lines for the changes of GFS that do away with folders. */
+/** The audit log's lines for the changes of GFS that do away with folders, or set quotas. */
 @InternalApi
 public final class GfsAudit {
   private static final String SYSTEM = "gfs";
@@ -26,6 +27,31 @@ public final class GfsAudit {
 
   public static AuditEvent purged(Origin by, String path) {
     return AuditEvent.of(Action.PURGE, by).with("system", SYSTEM).with("path", path);
+  }
+
+  /** With the limits as they are afterwards. */
+  public static AuditEvent quotaSet(Origin by, Quota quota) {
+    return AuditEvent.of(Action.QUOTA_SET, by)
+        .with("system", SYSTEM)
+        .with("path", quota.path())
+        .with("bytes", quota.bytes())
+        .with("files", quota.files());
+  }
+
+  /** Gives the change of a quota that a node asks for on a client's behalf its line. */
+  public static CompletionStage<Quota> settingQuota(
+      Audit audit, Origin by, String path, CompletionStage<Quota> work) {
+    AuditEvent asked =
+        AuditEvent.of(Action.QUOTA_SET, by).with("system", SYSTEM).with("path", path);
+    return audit.recordAfter(
+        work.thenApply(
+            quota -> {
+              audit.record(quotaSet(by, quota));
+              return quota;
+            }),
+        asked,
+        GfsException::hadNoEffect,
+        quota -> false);
   }
 
   /** Empty if it only adds. */

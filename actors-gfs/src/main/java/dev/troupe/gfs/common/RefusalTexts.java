@@ -13,9 +13,23 @@ public final class RefusalTexts {
    */
   public static final String FULL = "GFS is full: ";
 
+  /** Begins the text of a {@code NO_ROOM} in the same way; the quota's path follows. */
+  public static final String BYTE_QUOTA = "quota exceeded: the byte quota of ";
+
+  /** The same for the limit on files and folders. */
+  public static final String FILE_QUOTA = "quota exceeded: the file quota of ";
+
+  public static final String NO_QUOTAS_YET =
+      "quotas need all nodes to run this version of Troupe; start or upgrade the others";
+
   public static final String ANOTHER_WRITER = "the file has another writer";
 
   private RefusalTexts() {}
+
+  /** Whether a {@code NO_ROOM} with this text lasts until somebody makes room. */
+  public static boolean isFinal(String text) {
+    return text.startsWith(FULL) || text.startsWith(BYTE_QUOTA) || text.startsWith(FILE_QUOTA);
+  }
 
   /** Tells readers and writers of a lost chunk where it was. */
   public static String lost(int chunk, List<String> lastOn) {

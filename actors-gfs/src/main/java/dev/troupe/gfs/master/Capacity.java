@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -72,6 +73,12 @@ final class Capacity {
   /** Whether no chunkserver has had so many bytes free for a while. */
   boolean isFull(Turn turn, long bytes) {
     return lately() < bytes && mostFree(turn) < bytes;
+  }
+
+  /** What all chunkservers hold and have free; empty until they have told. */
+  OptionalLong totalBytes(Turn turn) {
+    long total = servers.all().stream().mapToLong(it -> it.usedBytes + it.roomForChunks()).sum();
+    return mostFree(turn) == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(total);
   }
 
   private long lately() {

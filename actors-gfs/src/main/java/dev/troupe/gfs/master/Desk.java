@@ -29,6 +29,7 @@ import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Unknown;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.MasterStatus;
+import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.ReplicaReport;
 import dev.troupe.gfs.master.chunks.Arrivals;
@@ -65,10 +66,13 @@ import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.packs.Packs;
+import dev.troupe.gfs.master.quotas.QuotaRules;
+import dev.troupe.gfs.master.quotas.Quotas;
 import dev.troupe.net.Address;
 import dev.troupe.net.audit.Audit;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.annotation.InternalApi;
@@ -108,6 +112,7 @@ public final class Desk {
   private final Snapshots snapshots;
   private final ObjectRequests objects;
   private final Packs packs;
+  private final Quotas quotas;
   private MasterAudit audit = new MasterAudit(new Audit());
 
   /**
@@ -132,7 +137,8 @@ public final class Desk {
     this.retirements = new Retirements(settings, servers, locations, leases, chunks);
     this.garbage = new Garbage(settings, servers, chunks, self);
     this.revocations = new Revocations(settings, servers, locations, leases, chunks, sinceNanos);
-    this.snapshots = new Snapshots(settings);
+    this.quotas = new Quotas(settings);
+    this.snapshots = new Snapshots(settings, quotas);
     this.objects = new ObjectRequests(settings, servers, locations);
     this.packs = new Packs(settings, peers::readPacks);
     this.room = new HeapRoom(settings, peers);
@@ -182,11 +188,25 @@ public final class Desk {
       ObjectRequests.keep(turn, ask);
     } else if (request instanceof AskRetirement ask) {
       turn.send(ask.replyTo(), retirements.answer(turn, ask));
+    } else if (request instanceof GfsMessage.SetQuota ask) {
+      setQuota(turn, ask);
     } else if (Reads.isOne(request) || request instanceof GfsMessage.OperatorRequest) {
       turn.send(request.replyTo(), decideSafely(turn, request).answer());
     } else {
       change(turn, request, turn.nanos() + settings.master().requestTimeout().toNanos());
     }
+  }
+
+  private void setQuota(Turn turn, GfsMessage.SetQuota ask) {
+    OptionalLong total = capacity.totalBytes(turn);
+    if (ask.bytes() == Quota.HALF && total.isEmpty()) {
+      String why = "not all chunkservers have told of their room yet";
+      turn.send(ask.replyTo(), new Refused(ask.id(), Refusal.NOT_YET, why));
+      return;
+    }
+    long bytes = ask.bytes() == Quota.HALF ? total.getAsLong() / 2 : ask.bytes();
+    long files = ask.files() == Quota.HALF ? room.namesAtBest() / 2 : ask.files();
+    change(turn, new GfsMessage.SetQuota(ask.replyTo(), ask.id(), ask.path(), bytes, files), 0);
   }
 
   /**
@@ -198,20 +218,22 @@ public final class Desk {
     GivenAnswers.Key key = GivenAnswers.Key.of(request);
     GfsMessage.Answer answer = turn.state().answers().to(key);
     if (answer == null) {
-      Decision decision = decideSafely(turn, request);
-      if (Packs.holdsBack(turn, request, decision)
-          || snapshots.holdsBack(turn, request, decision)) {
+      Metadata before = turn.state();
+      Decision first = snapshots.withinQuotas(turn, decideSafely(turn, request));
+      if (Packs.holdsBack(turn, request, first) || snapshots.holdsBack(turn, request, first)) {
         return;
       }
       Optional<Refused> notNow =
-          room.refusal(turn.state(), request.id(), decision.events())
+          room.refusal(turn.state(), request.id(), first.events())
               .map(full -> Capacity.ofNames(turn.state(), full))
-              .or(() -> stopWriters(turn, request.id(), decision.events()));
+              .or(() -> stopWriters(turn, request.id(), first.events()));
       if (notNow.isPresent()) {
         // Not in the operation log: the client asks again, and it may be possible then.
         turn.send(request.replyTo(), notNow.get());
         return;
       }
+      // A snapshot has more bytes once the files of records are sealed.
+      Decision decision = turn.state() == before ? first : snapshots.withinQuotas(turn, first);
       if (snapshots.begin(turn, request, decision)) {
         return;
       }
@@ -224,10 +246,11 @@ public final class Desk {
         return;
       }
       if (!decision.events().isEmpty()) {
-        audit.changing(turn.state().names(), request);
+        audit.changing(turn.state().names(), request, decision.answer());
       }
       decision.events().forEach(turn::record);
       decision.events().forEach(event -> lookAgain(turn, event));
+      decision.events().forEach(event -> quotas.recorded(turn, event));
       retirements.forgetEnded(turn);
       answer = decision.answer();
       // A refusal too: the request may come again, late, when it could be done.
@@ -285,7 +308,9 @@ public final class Desk {
     } else if (request instanceof GfsMessage.ObjectRequest ask) {
       return objects.decide(turn, ask);
     } else if (request instanceof MakeFolder ask) {
-      return NamespaceRules.makeFolder(state.names(), ask);
+      return ask.chargedTo() == null
+          ? NamespaceRules.makeFolder(state.names(), ask)
+          : QuotaRules.makeStagingFolder(state.names(), ask);
     } else if (request instanceof Delete ask) {
       return DeletionRules.delete(settings, state, ask);
     } else if (request instanceof Rename ask) {
@@ -313,7 +338,10 @@ public final class Desk {
 
   private Decision decideOnNames(Namespace names, MasterRequest request) {
     if (request instanceof GfsMessage.Summarize ask) {
-      return Decision.answer(Reads.summarize(names, ask));
+      return Decision.answer(
+          ask.wantsQuotas() ? quotas.rules().list(names, ask) : Reads.summarize(names, ask));
+    } else if (request instanceof GfsMessage.SetQuota ask) {
+      return quotas.rules().set(names, ask);
     } else if (request instanceof GfsMessage.ListDeleted ask) {
       return Decision.answer(DeletionRules.list(settings, names, ask));
     } else if (request instanceof GfsMessage.Undelete ask) {
@@ -346,6 +374,7 @@ public final class Desk {
   private void draftUsed(Turn turn, FileEntry draft) {
     deletions.draftUsed(draft.id(), turn.nanos());
     writers.heard(draft, turn.nanos());
+    quotas.heard(draft.id(), turn.nanos());
   }
 
   private void askLease(Turn turn, AskLease ask) {
@@ -372,6 +401,11 @@ public final class Desk {
       Optional<Refused> full = room.refusalOfChunk(turn.state(), ask.id());
       if (full.isPresent()) {
         turn.send(ask.replyTo(), Capacity.ofNames(turn.state(), full.get()));
+        return;
+      }
+      Optional<Refused> overQuota = quotas.refusalOfChunk(turn, ask, file);
+      if (overQuota.isPresent()) {
+        turn.send(ask.replyTo(), overQuota.get());
         return;
       }
       turn.record(new GfsEvent.ChunkAdded(file.id(), turn.state().nextHandle()));
@@ -497,6 +531,7 @@ public final class Desk {
     lengths.tick(turn);
     copyOnWrite.tick(turn);
     writers.tick(turn);
+    quotas.tick(turn);
     revocations.tick(turn, (request, untilNanos) -> change(turn, request, untilNanos));
     leases.tick(turn);
     for (Long handle : leases.wanted()) {

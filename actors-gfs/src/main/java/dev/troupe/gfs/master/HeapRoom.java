@@ -155,6 +155,11 @@ final class HeapRoom {
     return Optional.of(new Refused(id, Refusal.NO_ROOM, why));
   }
 
+  /** How many files the master would hold if all were packed. */
+  int namesAtBest() {
+    return allFollowHeaps ? HeapRules.namesBeside(files, 0) : files;
+  }
+
   private int most(Metadata state) {
     return followsHeap && !state.isUpgraded() ? HeapRules.FORMER_FILES : files;
   }

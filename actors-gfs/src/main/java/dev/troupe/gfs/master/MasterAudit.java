@@ -1,6 +1,7 @@
 package dev.troupe.gfs.master;
 
 import dev.troupe.gfs.GfsMessage;
+import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.common.GfsAudit;
 import dev.troupe.gfs.common.NamespacePathRules;
@@ -16,16 +17,21 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record MasterAudit(Audit audit) {
 
-  /** Takes a request that is carried out, and the namespace before it. */
-  void changing(Namespace names, MasterRequest request) {
+  /** Takes a request that is carried out, with the namespace before it and its answer. */
+  void changing(Namespace names, MasterRequest request, Answer answer) {
     audit
         .ofDataPort(request.replyTo())
-        .flatMap(by -> event(names, request, by))
+        .flatMap(by -> event(names, request, answer, by))
         .ifPresent(audit::record);
   }
 
-  private static Optional<AuditEvent> event(Namespace names, MasterRequest request, Origin by) {
-    if (request instanceof GfsMessage.Delete ask && isFolder(names, ask.path())) {
+  private static Optional<AuditEvent> event(
+      Namespace names, MasterRequest request, Answer answer, Origin by) {
+    if (answer instanceof GfsMessage.Refused) {
+      return Optional.empty();
+    } else if (answer instanceof GfsMessage.QuotaListing set) {
+      return Optional.of(GfsAudit.quotaSet(by, set.quotas().get(0)));
+    } else if (request instanceof GfsMessage.Delete ask && isFolder(names, ask.path())) {
       return GfsAudit.deleted(by, ask.path(), ask.forGood());
     } else if (request instanceof GfsMessage.Merge ask) {
       return GfsAudit.merged(by, ask.merge());

@@ -32,6 +32,11 @@ public interface Peers {
     return true;
   }
 
+  /** The same for a release with quotas. */
+  default boolean readQuotas() {
+    return true;
+  }
+
   /** The lowest {@code troupe.gfs.master.files} that a voter has told of. */
   default int mostFiles() {
     return Integer.MAX_VALUE;

@@ -11,9 +11,12 @@ import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.GivenAnswers;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.NamespacePath;
+import dev.troupe.gfs.master.metadata.QuotaTable;
 import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.SnapshotUnderWay;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.master.quotas.Quotas;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,10 +26,33 @@ import java.util.Optional;
 final class Snapshots {
   private final int step;
   private final long chunkSize;
+  private final Quotas quotas;
 
-  Snapshots(GfsSettings settings) {
+  Snapshots(GfsSettings settings, Quotas quotas) {
+    this.quotas = quotas;
     this.step = settings.names().snapshotStep();
     this.chunkSize = settings.chunkSize();
+  }
+
+  /**
+   * The decision, or its refusal by a quota. Trying out a large snapshot would take time for each
+   * name, so its source's totals stand in until it ends.
+   */
+  Decision withinQuotas(Turn turn, Decision decision) {
+    Optional<SnapshotTaken> large = large(turn, decision);
+    if (large.isEmpty()) {
+      return quotas.judge(turn, decision);
+    }
+    QuotaTable table = turn.state().names().quotas();
+    return quotas
+        .rules()
+        .refusalOfMore(
+            table,
+            decision.answer().id(),
+            table.holdingFor(large.get().to()),
+            table.totalsAt(large.get().from()))
+        .map(Decision::answer)
+        .orElse(decision);
   }
 
   /** Whether it has told the client to wait, for its own snapshot or for the one before. */
@@ -79,9 +105,15 @@ final class Snapshots {
     }
     GivenAnswers.Key key = running.request();
     Optional<Decision> refused =
-        SnapshotRules.refusalOfTarget(turn.state().names(), key.id(), running.to());
+        SnapshotRules.refusalOfTarget(turn.state().names(), key.id(), running.to())
+            .or(() -> refusalOfQuota(turn, key.id()));
     turn.record(new GfsEvent.SnapshotEnded(refused.isEmpty()));
     GfsMessage.Answer answer = refused.orElse(Decision.done(key.id())).answer();
     turn.record(new GfsEvent.Answered(key.node(), key.actor(), key.id(), answer));
+  }
+
+  private Optional<Decision> refusalOfQuota(Turn turn, long id) {
+    List<GfsEvent> placed = List.of(new GfsEvent.SnapshotEnded(true));
+    return quotas.rules().refusal(turn.state(), id, placed, turn.millis()).map(Decision::answer);
   }
 }

@@ -8,6 +8,7 @@ import dev.troupe.gfs.GfsMessage.NewRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.common.RefusalTexts;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.objects.ObjectMetadata;
@@ -19,7 +20,8 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * During a rolling upgrade a node of fd3f04f6 may become the master again, and must then read the
  * whole operation log. So the master holds back all that is new until it has logged that no such
- * node is left. Objects wait in the same way for the nodes of 08f2418d.
+ * node is left. Objects wait in the same way for the nodes of 08f2418d, and quotas for those of
+ * c132f717.
  */
 @InternalApi
 public final class Upgrade {
@@ -48,6 +50,8 @@ public final class Upgrade {
   public boolean admits(Turn turn, GfsMessage.ToMaster message) {
     if (turn.state().isUpgraded() && message instanceof GfsMessage.ObjectChange change) {
       return admitsObjects(turn, change);
+    } else if (turn.state().isUpgraded() && message instanceof GfsMessage.SetQuota set) {
+      return admitsQuotas(turn, set);
     }
     boolean hides = message instanceof Delete delete && !delete.forGood();
     if (turn.state().isUpgraded() || !(hides || message instanceof NewRequest)) {
@@ -72,6 +76,16 @@ public final class Upgrade {
             request.id(),
             mayComeSoon ? Refusal.NOT_YET : Refusal.BAD_REQUEST,
             "this needs all nodes to run the master's version of Troupe: " + why));
+    return false;
+  }
+
+  /** A log with a quota shows that an earlier master has seen all nodes upgraded. */
+  private boolean admitsQuotas(Turn turn, MasterRequest request) {
+    if (!turn.state().names().quotas().isEmpty() || peers.readQuotas()) {
+      return true;
+    }
+    Refusal why = turn.nanos() - announcedNanos < 0 ? Refusal.NOT_YET : Refusal.BAD_REQUEST;
+    turn.send(request.replyTo(), new Refused(request.id(), why, RefusalTexts.NO_QUOTAS_YET));
     return false;
   }
 

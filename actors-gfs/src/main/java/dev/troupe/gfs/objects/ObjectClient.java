@@ -164,6 +164,8 @@ public final class ObjectClient implements ObjectStore {
     if (files.isEmpty() || JoinRules.chunkSize(files).isPresent()) {
       return publish(target, 0, files.stream().mapToLong(FileStatus::length).sum(), null);
     }
+    // The quotas count the parts already, so the draft names them as what it replaces.
+    String replaced = upload.isEmpty() ? to.path() : upload;
     return publishOrDrop(
         target,
         Source.from(files)
@@ -171,7 +173,7 @@ public final class ObjectClient implements ObjectStore {
             .mapError(
                 GfsException.class,
                 why -> why.why() == Refusal.NOT_FOUND ? ObjectRules.sourceChanged() : why)
-            .runWith(calls.draft(to.path(), 0), system));
+            .runWith(calls.draft(replaced, 0), system));
   }
 
   private CompletionStage<StoredObject> publishOrDrop(

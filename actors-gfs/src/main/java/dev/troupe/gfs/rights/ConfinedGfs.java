@@ -9,6 +9,7 @@ import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.merge.FolderMerge;
@@ -151,6 +152,31 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
   @Override
   public CompletionStage<ContentSummary> contentSummary(String path) {
     return stage(Use.READ, path, () -> gfs.contentSummary(path));
+  }
+
+  @Override
+  public CompletionStage<Quota> setQuota(String path, long bytes, long files) {
+    return stage(Use.ADMINISTER, path, () -> gfs.setQuota(path, bytes, files));
+  }
+
+  /** A user also learns of the quotas above her folders, since they can refuse her writes. */
+  @Override
+  public CompletionStage<List<Quota>> quotas(String path) {
+    return stage(Use.SEE, path, () -> gfs.quotas(path));
+  }
+
+  @Override
+  public Source<Quota, NotUsed> quotasBelow(String path) {
+    return source(
+        Use.SEE,
+        path,
+        () -> gfs.quotasBelow(path).filter(quota -> rights.allows(Use.SEE, quota.path())));
+  }
+
+  @Override
+  public CompletionStage<Done> makeStagingFolder(String path, String target) {
+    return stage(
+        Use.WRITE, target, () -> stage(Use.WRITE, path, () -> gfs.makeStagingFolder(path, target)));
   }
 
   @Override

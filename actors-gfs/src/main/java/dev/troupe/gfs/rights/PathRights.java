@@ -19,7 +19,7 @@ public interface PathRights {
     MAKE_FOLDER,
     WRITE,
     DELETE,
-    /** Moving replicas between the nodes. */
+    /** Moving replicas between the nodes, and setting quotas. */
     ADMINISTER
   }
 

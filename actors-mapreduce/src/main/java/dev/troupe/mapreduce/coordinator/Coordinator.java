@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.coordinator;
 
+import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.AttemptOutcome;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobRegistry;
@@ -364,6 +365,10 @@ public final class Coordinator
   private Effect<OfCoordinator, JobState> onPartMoved(Running state, PartMoved moved) {
     AttemptId attempt = moved.draft().attempt().id();
     scheduler.endsMove(attempt.task());
+    if (GfsException.isOverQuota(moved.failure())) {
+      return finish(
+          state, "no room for the job's output: " + JobFilesException.text(moved.failure()));
+    }
     if (moved.failure() != null) {
       if (JobFilesException.isLasting(moved.failure())) {
         scheduler.failed(attempt, AttemptOutcome.FAILED, "what it has written is not there");

@@ -165,8 +165,9 @@ public final class Admission {
       Function<JobSpec, CompletionStage<JobPlan>> plan =
           work ->
               ChainJob.is(work)
-                  ? CompletableFuture.completedFuture(new JobPlan(work, List.of(), false, ""))
-                  : JobPlan.of(job, work, own, limits, known);
+                  ? charged(new JobPlan(work, List.of(), false, ""), own, ChainJob.folder(job))
+                  : JobPlan.of(job, work, own, limits, known)
+                      .thenCompose(made -> charged(made, own, JobPaths.folder(job)));
       return JobKey.of(spec).isPresent()
           ? KeyedPlan.of(job, spec, done, own, plan)
           : plan.apply(spec);
@@ -175,6 +176,12 @@ public final class Admission {
       return CompletableFuture.completedFuture(
           new JobPlan(null, List.of(), false, malformed.toString()));
     }
+  }
+
+  private static CompletionStage<JobPlan> charged(JobPlan plan, JobFiles files, String folder) {
+    return plan.refusal().isEmpty()
+        ? files.chargeTo(plan.spec().outputFolder(), folder).thenApply(done -> plan)
+        : CompletableFuture.completedFuture(plan);
   }
 
   public boolean isPlanning(String job) {

@@ -138,6 +138,24 @@ record Entry(
     return present & (permission | ~0777);
   }
 
+  Entry with(Xattr only) {
+    return new Entry(
+        path,
+        kind,
+        length,
+        modified,
+        accessed,
+        permission,
+        owner,
+        group,
+        replication,
+        chunkSize,
+        target,
+        pieces,
+        device,
+        List.of(only));
+  }
+
   Entry at(String newPath, String newTarget) {
     return new Entry(
         newPath,

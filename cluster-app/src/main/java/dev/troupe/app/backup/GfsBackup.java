@@ -40,6 +40,7 @@ final class GfsBackup implements FileService {
   private final GfsConnection connection;
   private final Gfs gfs;
   private final Screen screen;
+  private final QuotaBackup quotas;
   private String snapshot;
 
   /** The snapshot, or empty if the live files are read. */
@@ -49,11 +50,13 @@ final class GfsBackup implements FileService {
     this.screen = screen;
     this.connection = GfsConnection.open(cluster);
     this.gfs = connection.gfs();
+    this.quotas = new QuotaBackup(connection);
   }
 
   @Override
   public void takeSnapshot(String name) {
     deleteSnapshot(name);
+    quotas.read();
     snapshot = "/." + name;
     try {
       await(gfs.snapshot("/", snapshot));
@@ -175,7 +178,7 @@ final class GfsBackup implements FileService {
             file.chunkSize(),
             Entry.targetOf(pieces.isEmpty() ? 0 : liveId(path, file), await(metadata)),
             pieces.stream().map(Piece::name).toList());
-    return new Found(entry, pieces);
+    return new Found(file.kind() == FileKind.FOLDER ? quotas.saved(entry) : entry, pieces);
   }
 
   /**
@@ -248,6 +251,7 @@ final class GfsBackup implements FileService {
     FileAttributes now = await(gfs.stat(entry.path())).attributes();
     GfsWriter.setAttributes(
         gfs, entry.path(), entry.keeping(now.owner(), now.group(), now.permission()));
+    quotas.restore(entry);
   }
 
   @Override

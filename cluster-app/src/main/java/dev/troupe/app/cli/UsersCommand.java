@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsService;
+import dev.troupe.app.gfs.QuotaText;
 import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.TextTable;
@@ -59,7 +60,15 @@ final class UsersCommand {
               paramLabel = "ID",
               description =
                   "Continue the removed user who had this id, with that user's jobs and ACLs.")
-          String id)
+          String id,
+      @Option(
+              names = "--quota",
+              paramLabel = "SIZE",
+              converter = QuotaText.Bytes.class,
+              description =
+                  "Limit each folder of GFS that the user may write, such as 300GiB with all"
+                      + " replicas, or none (default: half of GFS' room for a new folder).")
+          Long quota)
       throws IOException {
     Credential drawn = Credential.draw(named(name).name());
     List<Verifier> secrets = List.of(Verifier.of(name, drawn.secret()));
@@ -72,7 +81,8 @@ final class UsersCommand {
         drawn,
         () -> new UsersClient(options.require()).change(change, wanted, this::note));
     print(drawn.text() + "\n");
-    new UserFolders(options.require(), this::note).make(user, folder -> true);
+    new UserFolders(options.require(), this::note)
+        .make(user, Optional.ofNullable(quota), folder -> true);
   }
 
   @Command(name = "list", description = "Shows the users and their rights.")
@@ -107,7 +117,10 @@ final class UsersCommand {
             .toList();
     change(Kind.SET_RIGHTS, user);
     new UserFolders(options.require(), this::note)
-        .make(user, folder -> !before.contains(new Right(GfsService.NAME, folder, true)));
+        .make(
+            user,
+            Optional.empty(),
+            folder -> !before.contains(new Right(GfsService.NAME, folder, true)));
   }
 
   @Command(name = "set-keys", description = "Replaces all SSH keys of a user.")

@@ -91,6 +91,8 @@ final class GfsGateway implements AutoCloseable {
         "locations",
         in -> files(in).locations(in.text(0), in.count(1, Integer.MAX_VALUE), in.count(2, PAGE)));
     gateway.on("committed-length", in -> file(in).thenCompose(files(in)::committedLength));
+    gateway.on("quotas", in -> files(in).quotas(in.text(0)));
+    gateway.onRequest("quotas-below", in -> in.answer(files(in).quotasBelow(in.text(0))));
     gateway.on("usage", in -> files(in).usage());
     gateway.on("balance", in -> files(in).balance(in.count(0, 100)));
     gateway.onRequest(
@@ -124,6 +126,15 @@ final class GfsGateway implements AutoCloseable {
 
   private void addChanges() {
     onChange("mkdirs", (gfs, in) -> gfs.mkdirs(in.text(1)));
+    onChange("make-staging-folder", (gfs, in) -> gfs.makeStagingFolder(in.text(1), in.text(2)));
+    onChange(
+        "set-quota",
+        (gfs, in) ->
+            GfsAudit.settingQuota(
+                audit,
+                in.origin(),
+                in.text(1),
+                gfs.setQuota(in.text(1), in.number(2), in.number(3))));
     onDeletion("delete", "delete", (gfs, in) -> gfs.delete(in.text(1), in.flag(2)));
     onDeletion(
         "delete-for-good", "deleteForGood", (gfs, in) -> gfs.deleteForGood(in.text(1), in.flag(2)));

@@ -32,7 +32,8 @@ final class GfsSocket {
 
   /** A draft that is written twice is collected like any that was given up. */
   private static final Set<String> REPEATABLE =
-      Set.of("stat", "list", "contentSummary", "locations", "usage", "readAt", "writeDraft");
+      Set.of(
+          "stat", "list", "contentSummary", "quotas", "locations", "usage", "readAt", "writeDraft");
 
   private static final Set<String> CHANGES =
       Set.of("mkdirs", "delete", "deleteForGood", "rename", "undelete", "purge", "publishDraft");

@@ -16,6 +16,7 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsLimits;
+import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.merge.FolderMerge;
@@ -194,6 +195,26 @@ final class RemoteGfs implements Gfs {
   @Override
   public CompletionStage<ContentSummary> contentSummary(String path) {
     return client.call("summary", path).thenApply(reply -> reply.as(ContentSummary.class));
+  }
+
+  @Override
+  public CompletionStage<Quota> setQuota(String path, long bytes, long files) {
+    return change("set-quota", NONE, path, bytes, files).thenApply(reply -> reply.as(Quota.class));
+  }
+
+  @Override
+  public CompletionStage<List<Quota>> quotas(String path) {
+    return client.call("quotas", path).thenApply(reply -> reply.asListOf(Quota.class));
+  }
+
+  @Override
+  public Source<Quota, NotUsed> quotasBelow(String path) {
+    return client.stream(Quota.class, "quotas-below", path);
+  }
+
+  @Override
+  public CompletionStage<Done> makeStagingFolder(String path, String target) {
+    return done("make-staging-folder", path, target);
   }
 
   @Override

@@ -167,7 +167,13 @@ class FolderBackupTest {
     Files.createDirectory(fs("/pay"));
     Files.setPosixFilePermissions(fs("/pay"), PosixFilePermissions.fromString("rwxrwxrwx"));
     syncFs();
+    await(gfs().writeString("/over/file", "12"));
+    troupe(0, "gfs quota set /over --bytes 1 --files 7");
+    troupe(0, "gfs quota set /pay --files 100");
     troupe(0, "backup --only gfs,frangipani ~/bak");
+    troupe(0, "gfs quota set /pay --files 2");
+    troupe(0, "gfs quota clear /over");
+    await(gfs().deleteForGood("/over", true));
     await(gfs().delete("/pay/may", false));
     await(gfs().setOwner("/pay", "ann", "staff"));
     await(gfs().setPermission("/pay", 0700));
@@ -175,6 +181,8 @@ class FolderBackupTest {
     syncFs();
 
     troupe(0, "restore --resume ~/bak");
+    assertThat(json("gfs quota").findValuesAsText("files")).containsExactly("7", "2");
+    assertThat(await(gfs().readString("/over/file"))).isEqualTo("12");
     assertThat(await(gfs().stat("/pay/may")).length()).isEqualTo(1);
     assertThat(await(gfs().stat("/pay")).attributes())
         .extracting(it -> it.owner(), it -> it.permission())

@@ -250,6 +250,26 @@ class LoginTest {
   }
 
   @Test
+  void aUserSeesHerQuotaAndHerPutsAndJobsEndAtIt() throws IOException {
+    JsonNode own = Json.MAPPER.readTree(as("ann", 0, "gfs quota --json")).path("quotas");
+    assertThat(own.findValuesAsText("path")).containsExactly("/home/ann");
+    assertThat(own.get(0).path("bytes").asLong()).isGreaterThan(1 << 20);
+    assertThat(as("ann", 1, "gfs quota clear /home/ann")).contains("needs an administrator");
+
+    as("bob", 0, "gfs mkdir /home/bob/small");
+    as("admin", 0, "gfs quota set /home/bob/small --bytes 5");
+    assertThat(as("bob", 1, "gfs put @text /home/bob/small/text"))
+        .contains("the byte quota of /home/bob/small is 5 bytes");
+    assertThat(audit("quota-set", "admin").map(line -> line.path("path").asText()))
+        .containsOnlyOnce("/home/bob", "/home/bob/small");
+    assumeSandbox();
+    assertThat(as("bob", 1, "mr wordcount /home/bob/text /home/bob/small/out"))
+        .contains("quota of /home/bob/small")
+        .doesNotContain(" times");
+    assertThat(as("bob", 0, "gfs ls /home/bob/small")).doesNotContain("out");
+  }
+
+  @Test
   void aChainWritesATableWhoseLogCannotNameAnotherUsersFile() throws IOException {
     assumeSandbox();
     Files.writeString(top.resolve("sales.csv"), "day,total\n1,3\n2,4\n");

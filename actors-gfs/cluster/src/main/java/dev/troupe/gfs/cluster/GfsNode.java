@@ -48,6 +48,9 @@ public final class GfsNode implements Extension {
   /** The role of the members that can read packed files, and an operation log with packs. */
   @InternalApi public static final String PACKS = "gfs-packs";
 
+  /** The role of the members that can read an operation log with quotas. */
+  @InternalApi public static final String QUOTAS = "gfs-quotas";
+
   private static final String CHUNK_SERVER = "troupe.cluster.gfs.chunkserver";
   private static final NodeExtensionId<GfsNode> ID = new NodeExtensionId<>(GfsNode::new);
 
@@ -70,6 +73,7 @@ public final class GfsNode implements Extension {
     if (chunkServer.isEmpty()) {
       node.announce(NO_CHUNKS);
     }
+    node.announce(QUOTAS);
     node.announce(PACKS);
     node.announce(OBJECTS);
     client = new Once<>(() -> connect(node.network()));

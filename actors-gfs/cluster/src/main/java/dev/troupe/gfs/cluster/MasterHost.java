@@ -48,6 +48,7 @@ final class MasterHost implements Peers {
   private final Set<String> withObjects = ConcurrentHashMap.newKeySet();
 
   private final Set<String> withPacks = ConcurrentHashMap.newKeySet();
+  private final Set<String> withQuotas = ConcurrentHashMap.newKeySet();
 
   /** By voter; remembered, since one that has stopped must hold all names when it is back. */
   private final Map<String, Integer> files = new ConcurrentHashMap<>();
@@ -93,6 +94,7 @@ final class MasterHost implements Peers {
   private void noteRelease(Directory.Node other) {
     note(other, GfsNode.OBJECTS, withObjects);
     note(other, GfsNode.PACKS, withPacks);
+    note(other, GfsNode.QUOTAS, withQuotas);
   }
 
   private static void note(Directory.Node other, String role, Set<String> having) {
@@ -105,12 +107,21 @@ final class MasterHost implements Peers {
 
   @Override
   public boolean readPacks() {
+    return allHave(GfsNode.PACKS, withPacks);
+  }
+
+  @Override
+  public boolean readQuotas() {
+    return allHave(GfsNode.QUOTAS, withQuotas);
+  }
+
+  private boolean allHave(String role, Set<String> having) {
     Map<String, Directory.Node> known = directory.nodes();
     return known.values().stream()
             .filter(MasterHost::runsGfs)
-            .allMatch(other -> other.roles().contains(GfsNode.PACKS))
+            .allMatch(other -> other.roles().contains(role))
         && node.masters().candidates().stream()
-            .allMatch(voter -> withPacks.contains(voter) || playsOtherSystems(known.get(voter)));
+            .allMatch(voter -> having.contains(voter) || playsOtherSystems(known.get(voter)));
   }
 
   /** Such a voter never has the master. */

@@ -56,6 +56,11 @@ record MasterRun(Masters.Run run, Network plain, Peers peers) implements Network
   }
 
   @Override
+  public boolean readQuotas() {
+    return peers.readQuotas();
+  }
+
+  @Override
   public int mostFiles() {
     return peers.mostFiles();
   }

@@ -6,6 +6,7 @@ import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.objects.ObjectStore;
 import dev.troupe.gfs.s3.multipart.UploadExpiry;
 import dev.troupe.gfs.s3.operations.Storage;
@@ -82,6 +83,31 @@ class MultipartTest {
 
   private void refused(String code, CompleteMultipartUploadRequest.Builder completion) {
     assertRefused(code, () -> ports.s3.completeMultipartUpload(completion.build()));
+  }
+
+  @Test
+  void partsAndCopiesCountTowardsTheQuotaOfTheirKey() {
+    ports.put("small", "x");
+    int replicas = ports.gfs().stat(ports.path("small")).toCompletableFuture().join().replication();
+    long room = (PART + 1001L) * replicas;
+    ports.gfs().setQuota("/" + ports.bucket, room, Quota.NONE).toCompletableFuture().join();
+    start("a");
+    CompletedPart first = part(ports.s3, 1, 0, PART);
+
+    assertRefused("QuotaExceeded", () -> part(ports.s3, 2, PART, PART + 1001));
+    CompletedPart last = part(ports.s3, 2, PART, PART + 1000);
+    ports.s3.completeMultipartUpload(completion(first, last).build());
+    assertRefused("QuotaExceeded", () -> ports.put("more", "x"));
+    assertRefused(
+        "QuotaExceeded",
+        () ->
+            ports.s3.copyObject(
+                it ->
+                    it.sourceBucket(ports.bucket)
+                        .sourceKey("a")
+                        .destinationBucket(ports.bucket)
+                        .destinationKey("copy")));
+    assertThat(ports.keys()).containsExactly("a", "small");
   }
 
   private List<String> uploads() {

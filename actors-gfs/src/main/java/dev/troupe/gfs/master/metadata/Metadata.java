@@ -152,6 +152,14 @@ public final class Metadata {
   }
 
   public Metadata after(GfsEvent event, long millis) {
+    if (event instanceof GfsEvent.QuotaEvent) {
+      return with(QuotaEvents.after(this, event, names));
+    }
+    Metadata next = afterOtherEvent(event, millis);
+    return names.quotas().isEmpty() ? next : next.with(QuotaEvents.after(this, event, next.names));
+  }
+
+  private Metadata afterOtherEvent(GfsEvent event, long millis) {
     if (event instanceof GfsEvent.Answered answered) {
       GivenAnswers.Key key = new GivenAnswers.Key(answered.node(), answered.actor(), answered.id());
       GivenAnswers more = answers.with(new GivenAnswers.Given(key, millis, answered.answer()));

@@ -162,6 +162,10 @@ public final class Namespace {
     return new NumberedTable<>(tables.of(Table.HIDDEN), HiddenName::unpack);
   }
 
+  public QuotaTable quotas() {
+    return new QuotaTable(this);
+  }
+
   /** Whether there are deleted folders that are not taken apart yet. */
   public boolean hasGarbage() {
     if (hasGarbage == 0) {

@@ -37,7 +37,9 @@ public final class Tables {
     /** By id, until it is dropped: a {@link PackEntry}. */
     PACKS,
     /** By a pack's id, an offset and a file's id: who has bytes in the pack. */
-    PACK_FILES
+    PACK_FILES,
+    /** The rows of the {@link QuotaTable}. */
+    QUOTAS
   }
 
   static final Tables EMPTY =

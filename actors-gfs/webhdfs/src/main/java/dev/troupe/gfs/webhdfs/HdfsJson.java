@@ -10,9 +10,11 @@ import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.Quota;
 import java.net.URI;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /** GFS' files and chunks in the JSON of WebHDFS. */
 final class HdfsJson {
@@ -49,16 +51,18 @@ final class HdfsJson {
         .put("type", folder ? "DIRECTORY" : "FILE");
   }
 
-  /** Serves as a QuotaUsage too. GFS has no quotas, and keeps snapshots outside their folders. */
-  static ObjectNode summary(ContentSummary summary) {
+  /** Serves as a QuotaUsage too. GFS keeps snapshots outside their folders. */
+  static ObjectNode summary(ContentSummary summary, Optional<Quota> quota) {
     return object()
         .put("directoryCount", summary.folders())
         .put("fileCount", summary.files())
-        .put("fileAndDirectoryCount", summary.files() + summary.folders())
+        .put(
+            "fileAndDirectoryCount",
+            quota.map(Quota::usedFiles).orElse(summary.files() + summary.folders()))
         .put("length", summary.length())
-        .put("quota", -1)
-        .put("spaceConsumed", summary.replicatedLength())
-        .put("spaceQuota", -1)
+        .put("quota", quota.map(Quota::files).orElse(Quota.NONE))
+        .put("spaceConsumed", quota.map(Quota::usedBytes).orElse(summary.replicatedLength()))
+        .put("spaceQuota", quota.map(Quota::bytes).orElse(Quota.NONE))
         .put("ecPolicy", "")
         .put("snapshotDirectoryCount", 0)
         .put("snapshotFileCount", 0)

@@ -132,7 +132,7 @@ final class Operations implements HttpProtocol {
                         call,
                         at,
                         client,
-                        atPath(call, at, http.entity(), redirects(http, client))));
+                        atPath(call, at, client, http.entity(), redirects(http, client))));
       }
     };
   }
@@ -144,8 +144,7 @@ final class Operations implements HttpProtocol {
     if (op != Op.DELETESNAPSHOT && (op != Op.DELETE || !at.hasFolder() || at.path().equals("/"))) {
       return work;
     }
-    Origin origin = Origin.of(call.caller().user(), "WebHDFS", new InetSocketAddress(client, 0));
-    AuditEvent event = AuditEvent.folderDeleted(origin, "gfs", at.path());
+    AuditEvent event = AuditEvent.folderDeleted(origin(call, client), "gfs", at.path());
     return Audit.get(system)
         .recordAfter(
             work,
@@ -153,6 +152,10 @@ final class Operations implements HttpProtocol {
                 ? event
                 : event.with("snapshot", call.request().required("snapshotname")),
             GfsException::hadNoEffect);
+  }
+
+  private static Origin origin(Call call, InetAddress client) {
+    return Origin.of(call.caller().user(), "WebHDFS", new InetSocketAddress(client, 0));
   }
 
   private Redirects redirects(HttpRequest http, InetAddress client) {
@@ -168,7 +171,7 @@ final class Operations implements HttpProtocol {
   }
 
   private CompletionStage<HttpResponse> atPath(
-      Call call, Lookup at, HttpEntity body, Redirects redirects) {
+      Call call, Lookup at, InetAddress client, HttpEntity body, Redirects redirects) {
     NameOperations names = new NameOperations(call);
     ListOperations lists = new ListOperations(call);
     SnapshotOperations snapshots = new SnapshotOperations(call);
@@ -176,8 +179,9 @@ final class Operations implements HttpProtocol {
     return switch (call.request().op()) {
       case GETFILESTATUS, GETFILELINKSTATUS ->
           completedFuture(Responses.json("FileStatus", HdfsJson.status(at.existing(0), "")));
-      case GETCONTENTSUMMARY -> summary("ContentSummary", call, at);
-      case GETQUOTAUSAGE -> summary("QuotaUsage", call, at);
+      case GETCONTENTSUMMARY -> new QuotaOperations(call).summary("ContentSummary", at);
+      case GETQUOTAUSAGE -> new QuotaOperations(call).summary("QuotaUsage", at);
+      case SETQUOTA -> empty(new QuotaOperations(call).set(at, origin(call, client)));
       case CHECKACCESS -> empty(completedFuture(at.existing(rights(call.request()))));
       case LISTSTATUS -> lists.listStatus(at);
       case LISTSTATUS_BATCH -> lists.listBatch(at);
@@ -206,12 +210,6 @@ final class Operations implements HttpProtocol {
 
   private static CompletionStage<HttpResponse> empty(CompletionStage<?> work) {
     return work.thenApply(done -> Responses.empty());
-  }
-
-  private static CompletionStage<HttpResponse> summary(String key, Call call, Lookup at) {
-    return call.gfs()
-        .contentSummary(at.existing(0).path())
-        .thenApply(summary -> Responses.json(key, HdfsJson.summary(summary)));
   }
 
   private static int rights(Request request) {

@@ -2,6 +2,7 @@ package dev.troupe.gfs.webhdfs;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.net.http.ChunkedBody;
 import java.util.List;
@@ -40,6 +41,8 @@ final class RemoteException extends RuntimeException {
     EXISTS(403, "org.apache.hadoop.fs.FileAlreadyExistsException"),
     PARENT_IS_A_FILE(403, "org.apache.hadoop.fs.ParentNotDirectoryException"),
     NOT_EMPTY(403, "org.apache.hadoop.fs.PathIsNotEmptyDirectoryException"),
+    BYTE_QUOTA(403, "org.apache.hadoop.hdfs.protocol.DSQuotaExceededException"),
+    FILE_QUOTA(403, "org.apache.hadoop.hdfs.protocol.NSQuotaExceededException"),
     BEHIND_THE_END(403, "java.io.EOFException"),
     FAILED(403, "java.io.IOException"),
     NOT_FOUND(404, "java.io.FileNotFoundException"),
@@ -77,7 +80,11 @@ final class RemoteException extends RuntimeException {
     if (cause instanceof RemoteException known) {
       return known;
     } else if (cause instanceof GfsException refused) {
-      return kindOf(refused.why()).because(refused.getMessage());
+      return refused
+          .exceededQuota()
+          .map(limit -> limit == Quota.Limit.BYTES ? Kind.BYTE_QUOTA : Kind.FILE_QUOTA)
+          .orElse(kindOf(refused.why()))
+          .because(refused.getMessage());
     }
     LOG.warn("a WebHDFS request has failed", cause);
     return Kind.INTERNAL.because(cause.toString());

@@ -53,9 +53,20 @@ final class SnapshotOperations {
     allow(at);
     String name = request.text("snapshotname").orElseGet(() -> USUAL_NAME.format(Instant.now()));
     String path = shown(at, name);
-    return gfs.snapshot(at.path(), HOME + path)
+    return charge(at)
+        .thenCompose(done -> gfs.snapshot(at.path(), HOME + path))
         .thenCompose(done -> at.path().equals("/") ? dropOlder(HOME + path) : completedFuture(done))
         .thenApply(done -> path);
+  }
+
+  /** A folder's snapshots count towards its quotas, or they would keep what its user deletes. */
+  private CompletionStage<Done> charge(Lookup at) {
+    return gfs.quotas(at.path())
+        .thenCompose(
+            quotas ->
+                quotas.isEmpty()
+                    ? completedFuture(Done.done())
+                    : gfs.makeStagingFolder(HOME + Lookup.child(at.path(), PART), at.path()));
   }
 
   /** The root has all snapshots, so each one of it would double their names. */

@@ -33,7 +33,9 @@ import org.apache.hadoop.fs.FsShell;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.DFSUtilClient;
+import org.apache.hadoop.hdfs.protocol.DSQuotaExceededException;
 import org.apache.hadoop.hdfs.protocol.LocatedBlocks;
+import org.apache.hadoop.hdfs.protocol.NSQuotaExceededException;
 import org.apache.hadoop.hdfs.protocol.SnapshotAccessControlException;
 import org.apache.hadoop.hdfs.web.JsonUtilClient;
 import org.apache.hadoop.security.AccessControlException;
@@ -95,6 +97,24 @@ class HadoopClientTest {
     try (InputStream in = from.open(path)) {
       return new String(in.readAllBytes(), UTF_8);
     }
+  }
+
+  @Test
+  void quotasAreSetShownAndExceededAsInHdfs() throws IOException {
+    Path limited = write("/limited/a", "0123456789").getParent();
+    fs.setQuota(limited, 3, Long.MAX_VALUE);
+    fs.setQuota(limited, Long.MAX_VALUE, 50);
+
+    assertThat(fs.getContentSummary(limited).getSpaceQuota()).isEqualTo(50);
+    assertThat(fs.getQuotaUsage(limited).getQuota()).isEqualTo(3);
+    assertThat(fs.getQuotaUsage(limited).getSpaceConsumed()).isEqualTo(30);
+    assertThatThrownBy(() -> write("/limited/b", "0123456789"))
+        .isInstanceOf(DSQuotaExceededException.class)
+        .hasMessageContaining("/limited is 50 bytes");
+    assertThatThrownBy(() -> fs.mkdirs(new Path("/limited/b/c")))
+        .isInstanceOf(NSQuotaExceededException.class);
+    assertThatThrownBy(() -> fs.createSnapshot(limited, "s"))
+        .isInstanceOf(NSQuotaExceededException.class);
   }
 
   @Test

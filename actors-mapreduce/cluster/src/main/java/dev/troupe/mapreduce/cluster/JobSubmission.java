@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
+import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.JobStatus;
@@ -23,11 +24,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.Done;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
@@ -161,12 +164,26 @@ public record JobSubmission(
     table.checkFree();
     FolderLease lease = FolderLease.hold(files, folder, FolderLease.RENEWAL);
     try (lease) {
+      chargeTo(target, folder);
       attachments.upload(files, folder);
       ChainRun run = new ChainRun(new OnCluster(folder, table, watch), inputs, folder, parameters);
       return loader.call(name, () -> run.toEnd(chain, target));
     } finally {
       cleanUp(files.delete(folder), "delete " + folder);
     }
+  }
+
+  /** A node of c132f717 does not know the call, and has no quotas. The commit checks them again. */
+  private void chargeTo(String output, String folder) {
+    files
+        .chargeTo(output, folder)
+        .exceptionallyCompose(
+            failure ->
+                GfsException.isOverQuota(failure)
+                    ? CompletableFuture.failedStage(failure)
+                    : CompletableFuture.completedStage(Done.getInstance()))
+        .toCompletableFuture()
+        .join();
   }
 
   /** The files and the commit of a chain whose driver begins the steps itself. */

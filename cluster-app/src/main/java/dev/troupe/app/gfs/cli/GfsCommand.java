@@ -44,6 +44,7 @@ public class GfsCommand extends FileCommand.Group {
         NameCommands.Mv.class,
         NameCommands.Stat.class,
         GfsNameCommands.Du.class,
+        GfsQuotaCommand.class,
         GfsNameCommands.SetReplication.class,
         GfsChunkCommands.Locations.class,
         GfsCareCommands.Fsck.class,

@@ -6,6 +6,7 @@ import dev.troupe.app.options.SimOptions;
 import dev.troupe.gfs.GfsSimulation;
 import dev.troupe.gfs.LargeCluster;
 import dev.troupe.gfs.ObjectSimulation;
+import dev.troupe.gfs.QuotaSimulation;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -58,11 +59,16 @@ final class SimGfsCommand implements Callable<Integer> {
       description = "Let users race for the objects of S3 instead, in shorter runs.")
   private boolean objects;
 
+  @Option(
+      names = "--quotas",
+      description = "Let users fill folders that have quotas instead, in shorter runs.")
+  private boolean quotas;
+
   @Override
   public Integer call() throws Exception {
     PrintWriter out = spec.commandLine().getOut();
     if (!large && !figures) {
-      return objects ? runObjects(out) : runSeeds(out);
+      return quotas ? runQuotas(out) : objects ? runObjects(out) : runSeeds(out);
     }
     int options = spec.commandLine().getParseResult().matchedOptions().size();
     if (options > (large && nodes != null ? 2 : 1)) {
@@ -106,6 +112,18 @@ final class SimGfsCommand implements Callable<Integer> {
         "Objects on GFS; each seed %s virtual seconds with faults, and as long without as it takes."
             .formatted(ObjectSimulation.FAULTS.toSeconds()),
         ObjectSimulation::new,
+        out);
+  }
+
+  private int runQuotas(PrintWriter out) throws Exception {
+    if (nodes != null || objects) {
+      throw CommandFailure.usage("--quotas takes neither --nodes nor --objects");
+    }
+    return seeds.play(
+        "./troupe sim gfs --quotas",
+        "Quotas of GFS; each seed %s virtual seconds with faults, and as long without as it takes."
+            .formatted(QuotaSimulation.FAULTS.toSeconds()),
+        QuotaSimulation::new,
         out);
   }
 

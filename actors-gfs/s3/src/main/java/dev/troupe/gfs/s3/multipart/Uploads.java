@@ -17,6 +17,7 @@ import dev.troupe.gfs.s3.wire.S3Request;
 import dev.troupe.gfs.s3.wire.XmlWriter;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.annotation.InternalApi;
@@ -47,7 +48,18 @@ public final class Uploads {
             .addHeaders(Responses.with(upload.checksumHeaders()).getHeaders());
     return call.bucket()
         .thenCompose(bucket -> call.objects().createBucket(upload.folder(), upload.stored()))
-        .thenApply(folder -> answer);
+        .thenCompose(folder -> charge(upload))
+        .thenApply(done -> answer);
+  }
+
+  /** The parts count towards the quotas of the key, so that none is taken beyond them. */
+  private CompletionStage<Done> charge(Upload upload) {
+    return storage
+        .gfs()
+        .makeStagingFolder(upload.folder(), call.name().path())
+        .exceptionallyCompose(
+            failure ->
+                upload.abort(storage).thenCompose(gone -> CompletableFuture.failedStage(failure)));
   }
 
   public CompletionStage<HttpResponse> putPart() {

@@ -26,6 +26,8 @@ public enum S3Error {
   ACCESS_DENIED(403, "AccessDenied"),
   INVALID_ACCESS_KEY(403, "InvalidAccessKeyId"),
   INVALID_OBJECT_STATE(403, "InvalidObjectState"),
+  /** As Ceph names it. The SDKs would repeat a request that fails with a 5xx. */
+  QUOTA_EXCEEDED(403, "QuotaExceeded"),
   SIGNATURE_MISMATCH(403, "SignatureDoesNotMatch"),
   TIME_TOO_SKEWED(403, "RequestTimeTooSkewed"),
   NO_SUCH_BUCKET(404, "NoSuchBucket"),

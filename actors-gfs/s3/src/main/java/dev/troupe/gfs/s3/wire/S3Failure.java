@@ -45,7 +45,9 @@ public final class S3Failure extends RuntimeException {
     } else if (cause instanceof ObjectException declined) {
       return errorOf(declined.problem()).because(declined.getMessage());
     } else if (cause instanceof GfsException refused) {
-      return errorOf(refused.why()).because(refused.getMessage());
+      S3Error error =
+          refused.exceededQuota().isPresent() ? S3Error.QUOTA_EXCEEDED : errorOf(refused.why());
+      return error.because(refused.getMessage());
     }
     LOG.warn("an S3 request has failed", cause);
     return S3Error.INTERNAL.because(cause.toString());
