@@ -2,7 +2,7 @@
 # The steps of the trial, in their order. To add one, write step_NAME and name it here. `beside` checks a command
 # while the bystander works, and `mistake` runs a script of the folder mappers as Bob's job.
 # shellcheck disable=SC2034
-steps=(processes memory processor disk log administrator orphans)
+steps=(processes memory processor disk log gfs administrator orphans)
 
 # "has failed:" without a count says that the task was tried only once.
 step_processes() {
@@ -24,6 +24,12 @@ step_disk() {
 
 step_log() {
   beside 1 'log-limit' mistake printer.sh
+}
+
+step_gfs() {
+  check 0 '' admin gfs quota set /home/bob --bytes 10MiB
+  beside 1 'has failed: .*quota' mistake writer.sh --reducers 0
+  check 0 '' admin gfs quota clear /home/bob
 }
 
 # An administrator's tasks have no sandbox.
