@@ -10,8 +10,8 @@ job_of() { grep -Eom1 '[a-z0-9_-]+-[0-9a-f]{16}'; }
 # Ann's habits.
 check 0 /home/ann/sales.csv ann gfs ls
 check 1 'ann may not write /elsewhere' ann mr run Totals.java sales.csv /elsewhere
-check 0 '' ann gfs mkdir $'odd "\n\033[2J name' by-webhdfs
-check 0 '' ann gfs rm -r $'odd "\n\033[2J name'
+check 0 '' ann gfs mkdir 'odd "}, name' by-webhdfs
+check 0 '' ann gfs rm -r 'odd "}, name'
 check 0 true web -X DELETE -H "Authorization: Bearer $secret" 'https://10.0.0.2:7418/webhdfs/v1/home/ann/by-webhdfs?op=DELETE'
 check 0 '' s3 -f -X PUT -d '' "https://10.0.0.3:17413/home/ann/by-s3/"
 check 0 '' s3 -f -X DELETE "https://10.0.0.3:17413/home/ann/by-s3/"
