@@ -249,6 +249,7 @@ public final class JobRegistry
           new ReportSeen(report.life(), report.number(), List.copyOf(ids), JobFormat.CURRENT));
       workers.take(report);
       coordinators.passOn(report);
+      coordinators.preempt(standing);
       watch.accept(new RegistryStatus(state.jobs().size() - state.waiting(), state.waiting()));
     } else if (message instanceof NodeReachable hint && !hint.reachable()) {
       coordinators.tellAll(new Coordinator.NodeLost(hint.node()));

@@ -34,7 +34,26 @@ public record MapReduceSettings(
       int history,
       int mapTasks,
       int reduceTasks,
-      Duration abandonedAfter) {
+      Duration abandonedAfter,
+      Duration preemptAfter) {
+
+    /** A user without a slot gets one after 30 seconds. */
+    public Limits(
+        int jobsAtOnce,
+        int waitingJobs,
+        int history,
+        int mapTasks,
+        int reduceTasks,
+        Duration abandonedAfter) {
+      this(
+          jobsAtOnce,
+          waitingJobs,
+          history,
+          mapTasks,
+          reduceTasks,
+          abandonedAfter,
+          Duration.ofSeconds(30));
+    }
 
     /** A folder counts as abandoned after a day. */
     public Limits(int jobsAtOnce, int waitingJobs, int history, int mapTasks, int reduceTasks) {
@@ -93,7 +112,8 @@ public record MapReduceSettings(
             count(config, "history", 1, 10_000),
             count(config, "map-tasks", 1, 200_000),
             count(config, "reduce-tasks", 1, 10_000),
-            duration(config, "abandoned-after", FolderLease.RENEWAL.multipliedBy(4))),
+            duration(config, "abandoned-after", FolderLease.RENEWAL.multipliedBy(4)),
+            duration(config, "preempt-after", Duration.ZERO)),
         new Shuffle(
             bytes(config, "shuffle.piece", 1 << 10, 1 << 20),
             count(config, "shuffle.window", 1, 64),

@@ -15,6 +15,7 @@ import dev.troupe.mapreduce.key.InputDigest;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.registry.AcceptedJobs;
 import dev.troupe.mapreduce.registry.JobStatuses;
+import dev.troupe.mapreduce.share.RetentionRules;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +33,12 @@ import org.apache.pekko.annotation.InternalApi;
 public final class RegistryState {
 
   /** Of all running jobs together: their coordinators keep some 300 bytes for each. */
-  private static final int MOST_MAP_TASKS_AT_ONCE = 300_000;
+  public static final int MOST_MAP_TASKS_AT_ONCE = 300_000;
+
+  /** So many users can have their whole history at the same time. */
+  private static final int WHOLE_HISTORIES = 5;
+
+  private static final int MOST_ENDED = 10_000;
 
   private final int history;
   private final Map<String, RegisteredJob> jobs = new LinkedHashMap<>();
@@ -43,7 +49,7 @@ public final class RegistryState {
   private final Map<String, Long> endedFingerprints = new TreeMap<>();
 
   /**
-   * @param history how many jobs are remembered that have ended
+   * @param history how many ended jobs are remembered of each user
    */
   public RegistryState(int history) {
     this.history = history;
@@ -56,7 +62,8 @@ public final class RegistryState {
     state.doneKeys.putAll(snapshot.keys());
     state.doneInputs.putAll(snapshot.inputs());
     state.endedFingerprints.putAll(snapshot.fingerprints());
-    snapshot.ended().forEach(state::remember);
+    state.ended.addAll(snapshot.ended());
+    snapshot.ended().stream().map(job -> JobOwner.of(job.job())).distinct().forEach(state::trim);
     return state;
   }
 
@@ -134,11 +141,27 @@ public final class RegistryState {
 
   private void remember(JobStatus status) {
     ended.add(status);
-    while (ended.size() > history) {
-      doneKeys.remove(ended.element().job());
-      doneInputs.remove(ended.element().job());
-      endedFingerprints.remove(ended.remove().job());
-    }
+    trim(JobOwner.of(status.job()));
+  }
+
+  private void trim(Optional<String> owner) {
+    List<JobStatus> own =
+        ended.stream().filter(job -> JobOwner.of(job.job()).equals(owner)).toList();
+    own.subList(0, Math.max(0, own.size() - history)).forEach(this::forget);
+    RetentionRules.surplus(ended, JobStatus::job, job -> 1, ofAllUsers(history))
+        .forEach(this::forget);
+  }
+
+  /** How many ended jobs are remembered in all. */
+  private static int ofAllUsers(int history) {
+    return Math.max(history, Math.min(MOST_ENDED, WHOLE_HISTORIES * history));
+  }
+
+  private void forget(JobStatus status) {
+    ended.remove(status);
+    doneKeys.remove(status.job());
+    doneInputs.remove(status.job());
+    endedFingerprints.remove(status.job());
   }
 
   /** Those that have not ended, by id. */

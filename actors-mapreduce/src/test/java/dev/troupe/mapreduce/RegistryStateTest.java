@@ -80,4 +80,29 @@ class RegistryStateTest {
         .isEqualTo(JobFingerprint.of(SPEC.withParameters(sorted.descendingMap())))
         .isEqualTo(0xa4beef4e271795c7L);
   }
+
+  private static String id(String user, int number) {
+    return "%s__job-%016x".formatted(user, number);
+  }
+
+  @Test
+  void eachUserHasAHistoryOfHerOwn() {
+    RegistryState state = afterJob(new RegistryState(HISTORY), id("bob", 1), 1);
+    state = afterJob(afterJob(state, "of-admin", 1), id("bob", 2), 1);
+    for (int job = 1; job <= 50; job++) {
+      state = afterJob(state, id("ann", job), 1);
+    }
+    assertThat(RegistryState.of(state.toSnapshot(), HISTORY).ended())
+        .containsExactlyElementsOf(state.ended())
+        .map(JobStatus::job)
+        .containsExactly(id("bob", 1), "of-admin", id("bob", 2), id("ann", 49), id("ann", 50));
+
+    for (int user = 0; user < 7; user++) {
+      state = afterJob(state, id("user" + user, 1), 1);
+    }
+    assertThat(state.ended())
+        .map(JobStatus::job)
+        .hasSize(5 * HISTORY)
+        .startsWith("of-admin", id("bob", 2), id("ann", 50));
+  }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.net.users.Shares;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,18 +21,24 @@ final class Watches {
 
   private static final class Owned {
     final Set<Watch> watches = new LinkedHashSet<>();
+    final Shares.Holding holding;
     long bytes;
+
+    Owned(Shares.Holding holding) {
+      this.holding = holding;
+    }
   }
 
   private final Map<Watch, Set<Connection>> watchers = new HashMap<>();
   private final Map<Connection, Owned> owned = new LinkedHashMap<>();
   private final long maxBytes;
-  private long bytes;
+  private final Shares shares;
   private long count;
   private long recursive;
 
   Watches(long maxBytes) {
     this.maxBytes = maxBytes;
+    this.shares = new Shares(maxBytes, "bytes of watches (troupe.zookeeper.max-watch-bytes)");
   }
 
   void add(Connection connection, WatchKind kind, String path) throws Refusal {
@@ -39,11 +46,12 @@ final class Watches {
     if (has(connection, kind, path)) {
       return;
     }
-    long own = owned.containsKey(connection) ? owned.get(connection).bytes : 0;
+    Owned its = owned.containsKey(connection) ? owned.get(connection) : new Owned(shares.open());
+    long wanted = its.bytes + watch.bytes();
     Refusal.unless(
-        bytes + watch.bytes() <= maxBytes && own + watch.bytes() <= maxBytes / 2,
+        wanted <= maxBytes / 2 && its.holding.hold(connection.peer.user(), wanted).isEmpty(),
         ErrorCode.QUOTA_EXCEEDED);
-    Owned its = owned.computeIfAbsent(connection, first -> new Owned());
+    owned.putIfAbsent(connection, its);
     its.watches.add(watch);
     watchers.computeIfAbsent(watch, first -> new LinkedHashSet<>(2)).add(connection);
     count(its, watch, 1);
@@ -51,7 +59,7 @@ final class Watches {
 
   private void count(Owned its, Watch watch, int sign) {
     its.bytes += sign * watch.bytes();
-    bytes += sign * watch.bytes();
+    its.holding.set(its.bytes);
     count += sign;
     recursive += watch.kind() == WatchKind.RECURSIVE ? sign : 0;
   }

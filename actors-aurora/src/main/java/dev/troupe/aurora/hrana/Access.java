@@ -1,6 +1,7 @@
 package dev.troupe.aurora.hrana;
 
 import static io.netty.handler.codec.http.HttpResponseStatus.FORBIDDEN;
+import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE;
 import static io.netty.handler.codec.http.HttpResponseStatus.UNAUTHORIZED;
 import static io.netty.handler.codec.http.HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE;
 
@@ -27,6 +28,8 @@ final class Access {
       if (!Authorization.of("Bearer", shown).map(login::byToken).orElse(false)) {
         login.failed("Hrana", "");
         throw new Refusal(UNAUTHORIZED, "UNAUTHORIZED", "the token is missing or wrong");
+      } else if (login.overShare().isPresent()) {
+        throw new Refusal(SERVICE_UNAVAILABLE, "TOO_MANY_CONNECTIONS", login.overShare().get());
       }
       return;
     }

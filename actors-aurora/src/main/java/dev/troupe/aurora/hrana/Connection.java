@@ -207,8 +207,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private void run(JsonNode request, long requestBytes) {
     String baton = request.hasNonNull("baton") ? Json.text(request, "baton") : null;
-    stream = streams.take(baton, path.group(1) != null);
-    WriteGuard.restrict(stream.session, login::mayWrite); // a baton carries no rights
+    stream = streams.take(baton, path.group(1) != null, login.user());
+    WriteGuard.restrict(stream.session, login.user(), login::mayWrite); // a baton carries no rights
     share.hold(requestBytes);
     Pipeline pipeline =
         new Pipeline(

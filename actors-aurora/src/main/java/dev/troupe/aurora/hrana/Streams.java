@@ -8,6 +8,8 @@ import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.net.port.BufferBudget;
+import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Shares;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,19 +44,22 @@ final class Streams {
   private final Aurora aurora;
   private final PortSettings settings;
   private final BufferBudget budget;
-  private final Semaphore room;
+  private final Shares room;
 
   Streams(Aurora aurora, PortSettings settings, BufferBudget budget) {
     this.aurora = aurora;
     this.settings = settings;
     this.budget = budget;
-    room = new Semaphore(settings.access().maxConnections());
+    room =
+        new Shares(
+            settings.access().maxConnections(),
+            "streams (" + PortSettings.SECTION + ".max-connections)");
   }
 
   /** A new one if the baton is null. */
-  Stream take(String baton, boolean replica) {
+  Stream take(String baton, boolean replica, Optional<Login> user) {
     if (baton == null) {
-      return open(UUID.randomUUID().toString(), replica);
+      return open(UUID.randomUUID().toString(), replica, user);
     }
     Stream stream = resting.remove(baton);
     if (stream != null) {
@@ -64,7 +68,7 @@ final class Streams {
     } else if (!baton.endsWith(RESUMABLE) || baton.length() > ENTRY_BYTES) {
       throw expired();
     }
-    stream = open(baton.substring(0, baton.indexOf('.')), replica);
+    stream = open(baton.substring(0, baton.indexOf('.')), replica, user);
     stream.lacksCounters = true;
     return stream;
   }
@@ -74,16 +78,18 @@ final class Streams {
         BAD_REQUEST, "STREAM_EXPIRED", "the stream has expired, or its baton was used before");
   }
 
-  private Stream open(String id, boolean replica) {
+  private Stream open(String id, boolean replica, Optional<Login> user) {
     if (open.containsKey(id)) {
       throw expired();
-    } else if (!room.tryAcquire() && !(closeOldestIdle() && room.tryAcquire())) {
-      throw new Refusal(
-          SERVICE_UNAVAILABLE,
-          "TOO_MANY_STREAMS",
-          "too many open streams: see " + PortSettings.SECTION + ".max-connections");
     }
-    Stream stream = new Stream(id, replica ? aurora.replicaSession() : aurora.session());
+    Shares.Holding place = room.open();
+    for (Optional<String> why = place.hold(user, 1); why.isPresent(); why = place.hold(user, 1)) {
+      if (!closeOldestIdle(room.of(user)) && place.hold(user, 1).isPresent()) {
+        throw new Refusal(
+            SERVICE_UNAVAILABLE, "TOO_MANY_STREAMS", "too many open streams: " + why.get());
+      }
+    }
+    Stream stream = new Stream(id, replica ? aurora.replicaSession() : aurora.session(), place);
     if (open.putIfAbsent(id, stream) != null) {
       stream.close();
       throw expired();
@@ -91,12 +97,19 @@ final class Streams {
     return stream;
   }
 
-  /** A client that never closes its streams must not lock the others out. */
-  private boolean closeOldestIdle() {
+  /**
+   * A client that never closes its streams must not lock the others out. The user who has most
+   * pays, and never one who has fewer than the asker.
+   */
+  private boolean closeOldestIdle(long ofAsker) {
     Optional<Map.Entry<String, Stream>> oldest =
         resting.entrySet().stream()
             .filter(it -> it.getValue().session.transaction() == SqlSession.Transaction.NONE)
-            .min(Comparator.comparingLong(it -> it.getValue().restNumber));
+            .filter(it -> it.getValue().place.ofItsUser() >= ofAsker)
+            .min(
+                Map.Entry.comparingByValue(
+                    Comparator.<Stream>comparingLong(it -> -it.place.ofItsUser())
+                        .thenComparingLong(it -> it.restNumber)));
     if (oldest.isEmpty() || !resting.remove(oldest.get().getKey(), oldest.get().getValue())) {
       return false;
     }
@@ -115,6 +128,7 @@ final class Streams {
     private final BufferBudget.Share share = budget.open("a stream of Hrana", this::close);
     private final AtomicBoolean closed = new AtomicBoolean();
     private final String id;
+    private final Shares.Holding place;
     private long textBytes;
     private boolean hasSettings;
     private boolean lacksCounters;
@@ -122,7 +136,8 @@ final class Streams {
     private volatile long restNumber;
     private volatile Future<?> expiry = CompletableFuture.completedFuture(null);
 
-    private Stream(String id, SqlSession session) {
+    private Stream(String id, SqlSession session, Shares.Holding place) {
+      this.place = place;
       this.id = id;
       this.session = session;
     }
@@ -197,7 +212,7 @@ final class Streams {
         expiry.cancel(false);
         open.remove(id, this);
         share.close();
-        room.release();
+        place.close();
         session.close();
       }
     }

@@ -221,7 +221,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     deadline.cancel(false);
     Aurora aurora = shared.aurora();
     session = REPLICA.equals(wanted.get("database")) ? aurora.replicaSession() : aurora.session();
-    key = shared.register(WriteGuard.restrict(session, login::mayWrite));
+    key = shared.register(WriteGuard.restrict(session, login.user(), login::mayWrite));
     queries = new Queries(session, steps, replies, variables, shared.settings().maxRequestBytes());
     replies.backendKey(key);
     replies.ready('I');

@@ -119,6 +119,9 @@ final class Startup {
       replies.authentication(SASL_CONTINUE, exchange.serverFirst);
     } else {
       check(user, new String(message.rest(), UTF_8));
+      if (login.overShare().isPresent()) {
+        throw PgError.fatal("53300", "too many connections: " + login.overShare().get());
+      }
       replies.authentication(SASL_FINAL, exchange.serverFinal());
       logIn();
     }

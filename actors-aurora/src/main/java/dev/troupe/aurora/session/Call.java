@@ -10,10 +10,17 @@ import dev.troupe.kryo.Growing;
  * @param atWriter whether a replica must turn it away
  * @param earlier what its transaction has read on another node; else null
  * @param streams whether a large result may go to a {@link Spool}
+ * @param user whose line it waits in; null without a user, and from a node that names none
  */
 @Growing
 record Call(
-    Op op, Query query, Context context, boolean atWriter, ReadSet earlier, boolean streams) {
+    Op op,
+    Query query,
+    Context context,
+    boolean atWriter,
+    ReadSet earlier,
+    boolean streams,
+    String user) {
   enum Op {
     READ(false),
     WRITE(true),

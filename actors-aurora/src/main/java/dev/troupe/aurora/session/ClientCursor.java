@@ -76,7 +76,8 @@ final class ClientCursor implements SqlCursor {
       close();
     } else {
       Query query = new Query("", List.of(), List.of(arguments), false);
-      link.call(new Call(op, query, Context.INITIAL, false, null, false), () -> true, this::on);
+      link.call(
+          new Call(op, query, Context.INITIAL, false, null, false, null), () -> true, this::on);
     }
     return answer;
   }

@@ -246,6 +246,11 @@ final class ClientSession implements SqlSession, Signature.Source, WriteGuard {
     mayWrite = allowed;
   }
 
+  @Override
+  public void takeTurnsAs(String user) {
+    forwarder.user = user;
+  }
+
   private CompletionStage<List<SqlResult>> set(Flag flag, boolean on) {
     forwarder.set(flag, on);
     return completedFuture(nothing());

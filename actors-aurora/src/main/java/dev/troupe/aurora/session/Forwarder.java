@@ -36,6 +36,9 @@ final class Forwarder {
   private volatile long cancelledCall = -1;
   private volatile Delivery current;
 
+  /** As {@link Call#user}. */
+  volatile String user;
+
   Forwarder(Router router, boolean readsAtReplica) {
     this.router = router;
     this.readsAtReplica = readsAtReplica;
@@ -193,7 +196,7 @@ final class Forwarder {
       // A mere suspicion of the writer must not cost a transaction, or put a commit in doubt.
       boolean hasStake = needsWriter && (op.writes || phase.isHeld());
       Call next =
-          new Call(op, query, context.having(router.seen.get()), atWriter, earlier, streams);
+          new Call(op, query, context.having(router.seen.get()), atWriter, earlier, streams, user);
       AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
       cancel = () -> stop.get().run(); // set first, because the outcome may begin another attempt
       stop.set(

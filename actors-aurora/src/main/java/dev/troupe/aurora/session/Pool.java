@@ -6,26 +6,31 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Lends engines in the order of asking. A waiter gives up by cancelling its future. */
+/**
+ * Lends engines to the users in turn, and to each user's sessions in the order of asking. So a user
+ * with many forgotten transactions keeps another waiting for only one of them. A waiter gives up by
+ * cancelling its future.
+ */
 final class Pool {
   private final List<Engine> all;
   private final Deque<Engine> free;
-  private final Deque<CompletableFuture<Engine>> waiting = new ArrayDeque<>();
+  private final Lines<CompletableFuture<Engine>> waiting = new Lines<>();
 
   /** Long queries that have made room, and that wait until nobody else does. */
-  private final Deque<CompletableFuture<Engine>> displaced = new ArrayDeque<>();
+  private final Lines<CompletableFuture<Engine>> displaced = new Lines<>();
 
   Pool(List<Engine> engines) {
     all = engines;
     free = new ArrayDeque<>(engines);
   }
 
-  synchronized CompletableFuture<Engine> take(boolean wasDisplaced) {
+  synchronized CompletableFuture<Engine> take(String user, boolean wasDisplaced) {
     if (!free.isEmpty()) {
+      waiting.served(user);
       return CompletableFuture.completedFuture(free.pop());
     }
     CompletableFuture<Engine> turn = new CompletableFuture<>();
-    (wasDisplaced ? displaced : waiting).add(turn);
+    (wasDisplaced ? displaced : waiting).add(user, turn);
     return turn;
   }
 
@@ -38,7 +43,7 @@ final class Pool {
   }
 
   private synchronized CompletableFuture<Engine> nextOrKeep(Engine engine) {
-    CompletableFuture<Engine> next = waiting.isEmpty() ? displaced.poll() : waiting.poll();
+    CompletableFuture<Engine> next = waiting.size() == 0 ? displaced.poll() : waiting.poll();
     if (next == null) {
       free.push(engine); // the one that was used last has the warmest caches
     }

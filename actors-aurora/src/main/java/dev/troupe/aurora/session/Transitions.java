@@ -83,7 +83,8 @@ final class Transitions {
   }
 
   SessionState takeReader(boolean wasDisplaced) {
-    return await(database.readers.take(wasDisplaced), this::read, database.readers::give);
+    return await(
+        database.readers.take(job.call.user(), wasDisplaced), this::read, database.readers::give);
   }
 
   private SessionState read(Engine engine) {
@@ -118,7 +119,8 @@ final class Transitions {
     if (database.volume.role().state() == Volume.State.RECOVERING) {
       return notNow("the writer recovers"); // A write that waited would be in doubt if it died.
     }
-    return await(database.writer.take(false), this::takeEndOfLog, database.writer::give);
+    return await(
+        database.writer.take(job.call.user(), false), this::takeEndOfLog, database.writer::give);
   }
 
   private SessionState takeEndOfLog(Engine writer) {

@@ -10,6 +10,7 @@ import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
 import dev.troupe.net.port.BufferBudget;
+import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
 import dev.troupe.testing.Await;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -23,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
@@ -180,7 +182,7 @@ class HranaPortTest {
     EmbeddedChannel clock = new EmbeddedChannel();
     List<Streams.Stream> all = new ArrayList<>();
     for (String sql : List.of("BEGIN", "A", "B", "C")) {
-      Streams.Stream stream = streams.take(null, false);
+      Streams.Stream stream = streams.take(null, false, Optional.empty());
       stream.session.execute(sql);
       stream.rest(clock.eventLoop());
       all.add(stream);
@@ -204,12 +206,13 @@ class HranaPortTest {
         new Streams(aurora, Ports.settings(""), new BufferBudget(PortSettings.SECTION, 1 << 20));
     EmbeddedChannel clock = new EmbeddedChannel();
     clock.freezeTime();
-    Streams.Stream inTransaction = streams.take(null, false);
+    Streams.Stream inTransaction = streams.take(null, false, Optional.empty());
     inTransaction.session.execute("BEGIN");
     String baton = inTransaction.rest(clock.eventLoop());
     clock.advanceTimeBy(59, TimeUnit.SECONDS);
     clock.runPendingTasks();
-    assertThat(streams.take(baton, false).rest(clock.eventLoop())).isNotIn(baton, null);
+    assertThat(streams.take(baton, false, Optional.empty()).rest(clock.eventLoop()))
+        .isNotIn(baton, null);
     for (int open : new int[] {1, 0}) {
       clock.advanceTimeBy(59, TimeUnit.SECONDS);
       clock.runPendingTasks();
@@ -223,22 +226,24 @@ class HranaPortTest {
     Streams streams = new Streams(aurora, Ports.settings(""), budget);
     EmbeddedChannel clock = new EmbeddedChannel();
     clock.freezeTime();
-    Streams.Stream stream = streams.take(null, false);
+    Streams.Stream stream = streams.take(null, false, Optional.empty());
     String first = stream.rest(clock.eventLoop());
     clock.advanceTimeBy(1, TimeUnit.DAYS);
     clock.runPendingTasks();
-    assertThat(streams.take(first, false)).isSameAs(stream);
+    assertThat(streams.take(first, false, Optional.empty())).isSameAs(stream);
     String second = stream.rest(clock.eventLoop());
-    assertThatThrownBy(() -> streams.take(first, false)).hasMessageContaining("used before");
+    assertThatThrownBy(() -> streams.take(first, false, Optional.empty()))
+        .hasMessageContaining("used before");
 
     Streams restarted = new Streams(aurora, Ports.settings(""), budget);
-    Streams.Stream resumed = restarted.take(second, false);
+    Streams.Stream resumed = restarted.take(second, false, Optional.empty());
     assertThatThrownBy(() -> resumed.admit("SELECT last_insert_rowid()"))
         .hasMessageContaining("lost");
     resumed.admit("PRAGMA foreign_keys = ON");
     String withSetting = resumed.rest(clock.eventLoop());
     restarted.close();
-    assertThatThrownBy(() -> restarted.take(withSetting, false)).hasMessageContaining("expired");
+    assertThatThrownBy(() -> restarted.take(withSetting, false, Optional.empty()))
+        .hasMessageContaining("expired");
   }
 
   @Test
@@ -380,5 +385,29 @@ class HranaPortTest {
 
   private static byte[] concat(byte[] first, byte[] second) {
     return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
+  }
+
+  @Test
+  void aUsersForgottenStreamsCloseOnlyHerOwn() {
+    Streams streams =
+        new Streams(
+            aurora,
+            Ports.settings("max-connections = 12"),
+            new BufferBudget(PortSettings.SECTION, 1 << 20));
+    EmbeddedChannel clock = new EmbeddedChannel();
+    Optional<Login> ann = Optional.of(new Users().named("ann"));
+    Optional<Login> bob = Optional.of(new Users().named("bob"));
+    Streams.Stream ofBob = streams.take(null, false, bob);
+    ofBob.rest(clock.eventLoop());
+    for (int i = 0; i < 30; i++) {
+      streams.take(null, false, ann).rest(clock.eventLoop());
+    }
+    for (int i = 0; i < 7; i++) {
+      streams.take(null, false, ann);
+    }
+    assertThatThrownBy(() -> streams.take(null, false, ann))
+        .hasMessageContaining("ann is 7 of the 12");
+    assertThat(streams.take(null, false, bob).isClosed()).isFalse();
+    assertThat(ofBob.isClosed()).isFalse();
   }
 }

@@ -128,7 +128,11 @@ final class BinaryProtocol implements Protocol {
     }
 
     void fail(ByteBuf out, Throwable failure) {
-      answer(out, Status.INTERNAL_ERROR, 0, NONE, NONE, bytes(failure.getMessage()));
+      fail(out, failure.getMessage());
+    }
+
+    void fail(ByteBuf out, String why) {
+      answer(out, Status.INTERNAL_ERROR, 0, NONE, NONE, bytes(why));
     }
   }
 

@@ -49,7 +49,10 @@ record LoginProtocol(ClientLogin login) implements Protocol {
       case SASL_MECHANISMS -> answer(header, "PLAIN");
       case SASL_AUTH ->
           logIn(body.substring(body.indexOf('\0') + 1), "\0")
-              ? answer(header, "Authenticated")
+              ? login
+                  .overShare()
+                  .<Request<?>>map(why -> Request.close(out -> header.fail(out, why)))
+                  .orElseGet(() -> answer(header, "Authenticated"))
               : refusal;
       default -> refusal;
     };
@@ -72,7 +75,10 @@ record LoginProtocol(ClientLogin login) implements Protocol {
       return null;
     }
     return logIn(in.skipBytes(set.end()).readSlice(length).toString(UTF_8).strip(), " ")
-        ? Lines.say("STORED", set.group(2) != null)
+        ? login
+            .overShare()
+            .<Request<?>>map(why -> Lines.sayAndClose("SERVER_ERROR " + why))
+            .orElseGet(() -> Lines.say("STORED", set.group(2) != null))
         : Lines.sayAndClose("CLIENT_ERROR authentication failure");
   }
 

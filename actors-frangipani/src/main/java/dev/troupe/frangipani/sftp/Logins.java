@@ -7,6 +7,7 @@ import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.audit.Origin;
 import dev.troupe.net.port.SecretFile;
 import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Shares;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.sshd.common.AttributeRepository.AttributeKey;
+import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.digest.BuiltinDigests;
@@ -45,12 +47,15 @@ final class Logins implements SessionListener {
 
   private static final AttributeKey<String> REFUSED_NAME = new AttributeKey<>();
   private static final AttributeKey<Runnable> END_WATCH = new AttributeKey<>();
+  private static final AttributeKey<Shares.Holding> PLACE = new AttributeKey<>();
 
   private final SftpSettings settings;
   private final Users users;
+  private final Shares shares;
   private final Optional<byte[]> password;
 
-  Logins(SftpSettings settings, Users users) throws IOException {
+  Logins(SftpSettings settings, Users users, Shares shares) throws IOException {
+    this.shares = shares;
     this.settings = settings;
     this.users = users;
     this.password =
@@ -134,12 +139,24 @@ final class Logins implements SessionListener {
 
   @Override
   public void sessionCreated(Session session) {
+    session.setAttribute(PLACE, shares.open());
     session.setAttribute(END_WATCH, users.onChange(() -> closeIfRevoked(session)));
   }
 
   @Override
   public void sessionEvent(Session session, Event event) {
     closeIfRevoked(session);
+    if (event == Event.Authenticated) {
+      session.getAttribute(PLACE).hold(user(session), 1).ifPresent(why -> disconnect(session, why));
+    }
+  }
+
+  private static void disconnect(Session session, String why) {
+    try {
+      session.disconnect(SshConstants.SSH2_DISCONNECT_TOO_MANY_CONNECTIONS, why);
+    } catch (IOException gone) {
+      session.close(true);
+    }
   }
 
   private static void closeIfRevoked(Session session) {
@@ -151,6 +168,7 @@ final class Logins implements SessionListener {
   @Override
   public void sessionClosed(Session session) {
     Optional.ofNullable(session.getAttribute(END_WATCH)).ifPresent(Runnable::run);
+    Optional.ofNullable(session.getAttribute(PLACE)).ifPresent(Shares.Holding::close);
     String refused = session.getAttribute(REFUSED_NAME);
     if (refused != null && !session.isAuthenticated()) {
       users.failed(PORT, refused, session.getRemoteAddress());

@@ -235,7 +235,15 @@ public final class SftpServer implements AutoCloseable {
   private SshService started() throws IOException {
     if (ssh == null) {
       keys = new HostKeys(folderForHostKey, sharedKeys, threads);
-      ssh = SshService.start(settings, users, keys, files, sockets, threads, port);
+      ssh =
+          SshService.start(
+              settings,
+              new Logins(settings, users, limit.shares()),
+              keys,
+              files,
+              sockets,
+              threads,
+              port);
     }
     return ssh;
   }

@@ -1,7 +1,6 @@
 package dev.troupe.frangipani.sftp;
 
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
-import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.AsynchronousSocketChannel;
@@ -49,14 +48,14 @@ final class SshService extends SshServer {
 
   static SshService start(
       SftpSettings settings,
-      Users users,
+      Logins logins,
       HostKeys hostKeys,
       Supplier<FrangipaniFileSystem> files,
       AsynchronousChannelGroup sockets,
       ExecutorService threads,
       int port)
       throws IOException {
-    SshService ssh = new SshService(sockets, threads, new Logins(settings, users));
+    SshService ssh = new SshService(sockets, threads, logins);
     ServerBuilder.builder()
         .factory(() -> ssh)
         .channelFactories(List.of(ChannelSessionFactory.INSTANCE))

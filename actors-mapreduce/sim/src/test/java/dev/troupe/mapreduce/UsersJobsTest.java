@@ -39,7 +39,8 @@ class UsersJobsTest {
         new OneOwner(
             disks,
             "UsersJobsTest",
-            MapReduceWorld.SHORT_TIMES + "troupe.mapreduce.jobs-at-once = 6");
+            MapReduceWorld.SHORT_TIMES
+                + "troupe.mapreduce.jobs-at-once = 6, troupe.mapreduce.waiting-jobs = 12");
     jobs.world.users.update(List.of(ANN, BOB));
     jobs.world.withDurations(random -> Duration.ofMillis(random.nextLong(280, 320)));
     jobs.putText("/large", 12_000);
@@ -166,5 +167,63 @@ class UsersJobsTest {
     JobSpec sent = VersionMark.addIfNeeded(id("ann", "a"), spec);
     assertThat(sent.outputFolder()).doesNotStartWith("/");
     assertThat(VersionMark.remove(sent)).isEqualTo(spec);
+  }
+
+  private void hangTasks() {
+    jobs.world.withDurations(random -> Duration.ofMinutes(50));
+  }
+
+  private JobPhase phase(String user, String name) {
+    return jobs.ask(client -> client.status(id(user, name))).phase();
+  }
+
+  @Test
+  void aLoopOfSubmissionsLeavesPlacesAndTheNextTurnToOthers() {
+    jobs.world.users.update(List.of(ANN, BOB, user("eve")));
+    hangTasks();
+    List.of("a", "b", "c").forEach(name -> submit("eve", name, "/small"));
+    for (int job = 0; job < 3 + 8; job++) {
+      submit("ann", "j" + job, "/small");
+    }
+    assertThatThrownBy(() -> submit("ann", "more", "/small"))
+        .hasMessageContaining("ann is 8 of the 12 places in the queue");
+    submit("bob", "a", "/small");
+    jobs.ask(client -> client.kill(id("ann", "j0")));
+    jobs.world.sim.runFor(REPORTS);
+    assertThat(phase("bob", "a")).isEqualTo(JobPhase.MAPPING);
+    assertThat(phase("ann", "j3")).isEqualTo(JobPhase.WAITING);
+  }
+
+  @Test
+  void aUsersFirstChainGetsADriverThoughAnothersHaveAll() {
+    jobs.close();
+    jobs =
+        new OneOwner(
+            disks.resolve("more"),
+            "UsersJobsTest",
+            MapReduceWorld.SHORT_TIMES + "troupe.mapreduce.jobs-at-once = 32");
+    jobs.world.users.update(List.of(ANN, BOB));
+    jobs.putText("/small", 600);
+    hangTasks();
+    Map<String, String> chain = Map.of(ChainJob.CLASS, "Copies");
+    int drivers = 4 * jobs.world.workers().size();
+    for (int number = 0; number < drivers; number++) {
+      submit("ann", "c" + number, "/small", chain);
+    }
+    assertThat(submit("ann", "more", "/small", chain).workers()).isZero();
+    assertThat(submit("bob", "a", "/small", chain).workers()).isOne();
+  }
+
+  @Test
+  void tasksThatHangGiveWayAndDoNotFailForIt() {
+    hangTasks();
+    String hanging = submit("ann", "a", "/large");
+    jobs.world.sim.runFor(REPORTS);
+    jobs.world.withDurations(random -> Duration.ofMillis(300));
+    String other = submit("bob", "a", "/small");
+    jobs.world.sim.runFor(Duration.ofSeconds(29));
+    assertThat(ran("bob")).isZero();
+    assertThat(jobs.awaitEnd(other, Duration.ofSeconds(70)).phase()).isEqualTo(JobPhase.DONE);
+    assertThat(jobs.ask(client -> client.status(hanging)).failures()).isZero();
   }
 }

@@ -71,6 +71,11 @@ public final class Coordinator
     INSTANCE
   }
 
+  /** Another user has waited too long for a slot. */
+  public enum GiveWay implements Command {
+    INSTANCE
+  }
+
   private enum Begin implements Command {
     INSTANCE
   }
@@ -191,6 +196,7 @@ public final class Coordinator
         .onCommand(LocateAgain.class, this::onLocateAgain)
         .onCommand(Seen.class, this::onSeen)
         .onCommand(Offered.class, this::onOffered)
+        .onCommand(GiveWay.class, this::onGiveWay)
         .onCommand(ReadReports.class, this::onReadReports)
         .onCommand(NodeLost.class, this::onNodeLost)
         .onCommand(Check.class, this::onCheck)
@@ -288,6 +294,11 @@ public final class Coordinator
     if (scheduler.take(offered.offer())) {
       goOn(state);
     }
+    return Effect().none();
+  }
+
+  private Effect<OfCoordinator, JobState> onGiveWay(Running state, GiveWay order) {
+    scheduler.giveWay();
     return Effect().none();
   }
 

@@ -291,6 +291,18 @@ final class Scheduler {
     }
   }
 
+  /** Stops the youngest attempt that has a slot. That is no failure, and its task waits again. */
+  void giveWay() {
+    tasks.all().stream()
+        .filter(attempt -> attempt.isSeen() && attempt.runs() && !attempt.fetches())
+        .max(Comparator.comparingLong(Attempt::sinceNanos))
+        .ifPresent(
+            attempt -> {
+              settle(attempt.worker, attempt.id, false);
+              end(attempt, AttemptOutcome.STOPPED, "it gave its slot to another user's job");
+            });
+  }
+
   /** Whether a task's part of the output may be moved to its place now: one at a time. */
   boolean beginsMove(TaskId task) {
     return moving.add(task);

@@ -3,8 +3,10 @@ package dev.troupe.mapreduce.owner;
 import dev.troupe.gfs.rights.PathRights;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.net.users.Login;
+import dev.troupe.net.users.ShareRules;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -67,12 +69,36 @@ public final class OwnedJobRules {
   }
 
   /**
+   * Why a user's job may not take so much more of a limit of the registry; empty if it may.
+   *
+   * @param held how much each job has
+   * @param what as for {@link ShareRules#refusal}
+   */
+  public static Optional<String> overShare(
+      Login owner, String job, long more, Map<String, Long> held, long limit, String what) {
+    long all = held.values().stream().mapToLong(Long::longValue).sum();
+    long own =
+        held.entrySet().stream()
+            .filter(one -> haveOneOwner(job, one.getKey()))
+            .mapToLong(Map.Entry::getValue)
+            .sum();
+    return ShareRules.refusal(owner, own + more, all - own, limit, what);
+  }
+
+  /** How many of the running jobs belong to this job's owner. Administrators count as one. */
+  public static long ofItsOwner(String job, Collection<String> running) {
+    return running.stream().filter(other -> haveOneOwner(job, other)).count();
+  }
+
+  private static boolean haveOneOwner(String job, String other) {
+    return JobOwner.of(job).equals(JobOwner.of(other));
+  }
+
+  /**
    * Whether a job or a chain may begin beside those that run. A user gets half of all places, so
    * that another's work need not wait for a whole job's end.
    */
   public static boolean isWithinShare(String job, Collection<String> running, int places) {
-    Optional<String> owner = JobOwner.of(job);
-    return owner.isEmpty()
-        || running.stream().map(JobOwner::of).filter(owner::equals).count() < (places + 1) / 2;
+    return JobOwner.of(job).isEmpty() || ofItsOwner(job, running) < (places + 1) / 2;
   }
 }

@@ -26,14 +26,17 @@ import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.GivenInputs;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.net.NodeClock;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Decides for the registry whether a submitted job is planned, and then whether it is accepted. */
@@ -86,10 +89,26 @@ public final class Admission {
     if (ChainJob.chainOf(job).isPresent()) {
       return Optional.empty(); // the chains that wait may wait for this one
     }
-    long chains = state.chains().values().stream().filter(RegisteredChain::waits).count();
-    return state.waiting() + chains + planning.size() >= limits.waitingJobs()
+    Map<String, Long> waiting = new TreeMap<>();
+    planning.forEach(id -> waiting.put(id, 1L));
+    state.jobs().values().stream()
+        .filter(RegisteredJob::waits)
+        .forEach(one -> waiting.put(one.accepted().job(), 1L));
+    state.chains().values().stream()
+        .filter(RegisteredChain::waits)
+        .forEach(one -> waiting.put(one.id(), 1L));
+    String what = "places in the queue (troupe.mapreduce.waiting-jobs)";
+    return waiting.size() >= limits.waitingJobs()
         ? Optional.of("too many jobs wait already")
-        : Optional.empty();
+        : overShare(job, 1, waiting, limits.waitingJobs(), what)
+            .map(why -> "too many jobs wait already: " + why);
+  }
+
+  private Optional<String> overShare(
+      String job, long more, Map<String, Long> held, long limit, String what) {
+    return files
+        .owner(job)
+        .flatMap(user -> OwnedJobRules.overShare(user, job, more, held, limit, what));
   }
 
   /** Decides by the job's key; empty if it has none, or is the first with it. */
@@ -255,27 +274,41 @@ public final class Admission {
   /** The new job, and its start if there is a coordinator for it. */
   public List<OfRegistry> events(RegistryState state, JobAccepted job) {
     Optional<JobStarted> start =
-        longestWaiting(state).isEmpty() && hasTurn(state, job)
-            ? start(state, job)
-            : Optional.empty();
+        nextInLine(state).isEmpty() && hasTurn(state, job) ? start(state, job) : Optional.empty();
     return start.isPresent() ? List.of(job, start.get()) : List.of(job);
   }
 
-  /** The start of the job that has waited longest, if there is a coordinator for it. */
+  /** The start of the job whose turn it is, if there is a coordinator for it. */
   public Optional<JobStarted> next(RegistryState state) {
-    return longestWaiting(state).flatMap(job -> start(state, job));
+    return nextInLine(state).flatMap(job -> start(state, job));
   }
 
-  private Optional<JobAccepted> longestWaiting(RegistryState state) {
+  /** The oldest job of the user who has the fewest running. */
+  private Optional<JobAccepted> nextInLine(RegistryState state) {
+    List<String> started = state.started();
     return state.jobs().values().stream()
         .filter(RegisteredJob::waits)
         .map(RegisteredJob::accepted)
+        .sorted(Comparator.comparingLong(job -> OwnedJobRules.ofItsOwner(job.job(), started)))
         .filter(job -> hasTurn(state, job))
         .findFirst();
   }
 
   private boolean hasTurn(RegistryState state, JobAccepted job) {
-    return OwnedJobRules.isWithinShare(job.job(), state.started(), limits.jobsAtOnce());
+    List<String> started = state.started();
+    // A user's only job keeps its turn however large it is, or smaller ones would pass it for ever.
+    return OwnedJobRules.ofItsOwner(job.job(), started) == 0
+        || (OwnedJobRules.isWithinShare(job.job(), started, limits.jobsAtOnce())
+            && hasShareOfMapTasks(state, job));
+  }
+
+  private boolean hasShareOfMapTasks(RegistryState state, JobAccepted job) {
+    Map<String, Long> running = new TreeMap<>();
+    for (String id : state.started()) {
+      running.put(id, (long) AcceptedJobs.mapTasks(state.jobs().get(id).accepted()));
+    }
+    long most = RegistryState.MOST_MAP_TASKS_AT_ONCE;
+    return overShare(job.job(), AcceptedJobs.mapTasks(job), running, most, "map tasks").isEmpty();
   }
 
   private Optional<JobStarted> start(RegistryState state, JobAccepted job) {
@@ -291,7 +324,7 @@ public final class Admission {
             || WriteMode.of(job.parameters()) == WriteMode.FAIL);
   }
 
-  private static Decision ifRoom(RegistryState state, Submit submit, JobAccepted job) {
+  private Decision ifRoom(RegistryState state, Submit submit, JobAccepted job) {
     JobAccepted accepted =
         job.withFingerprint(JobFingerprint.of(VersionMark.remove(submit.spec())));
     long bytes = AcceptedJobs.bytes(accepted);
@@ -300,9 +333,14 @@ public final class Admission {
           false,
           "the list of the job's splits is too long to store: take fewer files, or shorter paths");
     }
-    long others = state.underWay().mapToLong(AcceptedJobs::bytes).sum();
-    return others + bytes > AcceptedJobs.MOST_BYTES_OF_ALL
-        ? new Refuse(true, "too many large jobs wait already")
-        : new Accept(accepted);
+    Map<String, Long> held =
+        state.underWay().collect(Collectors.toMap(JobAccepted::job, AcceptedJobs::bytes));
+    long most = AcceptedJobs.MOST_BYTES_OF_ALL;
+    if (held.values().stream().mapToLong(Long::longValue).sum() + bytes > most) {
+      return new Refuse(true, "too many large jobs wait already");
+    }
+    return overShare(job.job(), bytes, held, most, "bytes for jobs' splits and parameters")
+        .<Decision>map(why -> new Refuse(true, "too many large jobs wait already: " + why))
+        .orElse(new Accept(accepted));
   }
 }

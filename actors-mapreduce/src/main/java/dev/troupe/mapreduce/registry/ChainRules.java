@@ -9,7 +9,10 @@ import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.chain.RegisteredChain.Driver;
+import dev.troupe.mapreduce.owner.OwnedJobRules;
+import dev.troupe.net.users.Login;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Decides what a driver's request does, as a pure function. */
@@ -96,9 +99,21 @@ final class ChainRules {
     return new Fail(ChainJob.notRepeatable(how));
   }
 
+  /** Why a user's chain may not begin a step: an endless one would make all other chains fail. */
+  static Optional<String> overShare(RegistryState state, String chain, Login owner) {
+    Map<String, Long> held = new TreeMap<>();
+    state.chains().forEach((id, one) -> held.put(id, bytes(one)));
+    return OwnedJobRules.overShare(
+            owner, chain, 0, held, MOST_BYTES, "bytes for the steps of running chains")
+        .map(why -> why + "; run this chain without --background and --key");
+  }
+
   private static long bytes(RegistryState state) {
-    return state.chains().values().stream()
-        .flatMap(chain -> chain.steps().values().stream())
+    return state.chains().values().stream().mapToLong(ChainRules::bytes).sum();
+  }
+
+  private static long bytes(RegisteredChain chain) {
+    return chain.steps().values().stream()
         .flatMap(step -> step.ended().stream())
         .mapToLong(ChainRules::bytes)
         .sum();

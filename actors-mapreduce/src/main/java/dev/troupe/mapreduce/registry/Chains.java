@@ -21,6 +21,7 @@ import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +74,11 @@ public final class Chains {
     if (decision instanceof ChainRules.Answer answer) {
       return new Outcome(events, Optional.of(answer.job()), Optional.empty());
     } else if (decision instanceof ChainRules.Begin step) {
+      Optional<String> overShare =
+          files.owner(chain.id()).flatMap(user -> ChainRules.overShare(state, chain.id(), user));
+      if (overShare.isPresent()) {
+        return new Outcome(fail(state, chain, overShare.get()), Optional.empty(), Optional.empty());
+      }
       Submit submit = new Submit(from.replyTo(), from.id(), step.job(), step.spec());
       return new Outcome(events, Optional.empty(), Optional.of(submit));
     } else if (decision instanceof ChainRules.Fail failure) {
@@ -126,9 +132,12 @@ public final class Chains {
         nodes.put(chain.id(), chain.driver().node());
       }
     }
+    needy.sort(Comparator.comparingLong(one -> OwnedJobRules.ofItsOwner(one.id(), nodes.keySet())));
     for (RegisteredChain chain : needy) {
       Optional<String> hopeless = drivers.hopeless(chain);
-      Optional<String> node = drivers.choose(chain, nodes.values());
+      Optional<String> node =
+          drivers.choose(
+              chain, nodes.values(), OwnedJobRules.ofItsOwner(chain.id(), nodes.keySet()) == 0);
       if (hopeless.isPresent()) {
         events.addAll(fail(state, chain, hopeless.get()));
       } else if (node.isPresent()

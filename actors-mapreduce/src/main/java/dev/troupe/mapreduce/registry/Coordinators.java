@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.coordinator.Coordinator;
 import dev.troupe.mapreduce.coordinator.Setup;
 import dev.troupe.mapreduce.share.Offer;
+import dev.troupe.mapreduce.share.Preemption;
 import dev.troupe.mapreduce.share.SlotAllocator;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Network;
@@ -40,6 +41,7 @@ public final class Coordinators {
   private final Map<Integer, ActorRef<Coordinator.Command>> byNumber = new TreeMap<>();
   private final Map<String, ActorRef<Coordinator.Command>> byJob = new TreeMap<>();
   private final SlotAllocator allocator;
+  private final Preemption preemption;
   private ActorRef<AttemptHistory.Command> history;
   private int spawned;
 
@@ -62,6 +64,7 @@ public final class Coordinators {
     this.workers = workers;
     this.statuses = statuses;
     this.allocator = new SlotAllocator(settings.heartbeatInterval(), settings.workerTimeout());
+    this.preemption = new Preemption(settings.limits().preemptAfter());
   }
 
   /** At each recovery of the registry, because a restart ends all its children. */
@@ -127,6 +130,23 @@ public final class Coordinators {
       send(offers);
     }
     tellAll(new Coordinator.Seen(report));
+  }
+
+  /** Frees a slot if a user has waited too long for one. */
+  public void preempt(JobStatuses standing) {
+    // A job that leaves a free slot unused waits for something else, such as its shuffle.
+    List<WorkerReport> free =
+        byJob.size() > 1
+            ? workers.reports().stream().filter(worker -> worker.freeSlots() > 0).toList()
+            : List.of();
+    List<String> needy =
+        byJob.keySet().stream()
+            .filter(standing::hasTasksLeft)
+            .filter(job -> free.stream().noneMatch(worker -> worker.noRoomFor(job).isEmpty()))
+            .toList();
+    preemption
+        .check(allocator.held(), needy, clock.monotonicNanos())
+        .ifPresent(job -> byJob.get(job).tell(Coordinator.GiveWay.INSTANCE));
   }
 
   public void declined(Offer offer) {

@@ -26,6 +26,9 @@ final class Drivers {
   /** On each worker, or as many as it has slots. They take none, but each has a JVM. */
   static final int FOR_A_WORKER = 4;
 
+  /** Beyond those, for users who have no driver, so that one user's chains cannot take all. */
+  private static final int FOR_FIRST_CHAINS = 2;
+
   /** In a row, each within {@link #SHORT_LIFE} and without a new step. */
   static final int MOST_LOSSES = 20;
 
@@ -134,15 +137,18 @@ final class Drivers {
    * The node with the fewest drivers, and if possible not the chain's last one.
    *
    * @param taken the node of each other chain's driver
+   * @param isFirst whether its owner has no other driver
    */
-  Optional<String> choose(RegisteredChain chain, Collection<String> taken) {
+  Optional<String> choose(RegisteredChain chain, Collection<String> taken, boolean isFirst) {
     if (taken.size() >= settings.limits().jobsAtOnce()) {
       return Optional.empty();
     }
     ToLongFunction<String> drivers = node -> taken.stream().filter(node::equals).count();
+    int extra = isFirst ? FOR_FIRST_CHAINS : 0;
     return present().stream()
         .filter(worker -> worker.format() >= JobFormat.PIPELINES && worker.slots() > 0)
-        .filter(w -> drivers.applyAsLong(w.worker().node()) < Math.max(FOR_A_WORKER, w.slots()))
+        .filter(
+            w -> drivers.applyAsLong(w.worker().node()) < Math.max(FOR_A_WORKER, w.slots()) + extra)
         .filter(worker -> worker.takesOwnerOf(chain.id()))
         .map(worker -> worker.worker().node())
         .min(

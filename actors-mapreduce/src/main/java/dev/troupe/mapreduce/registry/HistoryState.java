@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.registry;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.Timeline;
-import java.util.Iterator;
+import dev.troupe.mapreduce.share.RetentionRules;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +52,10 @@ public final class HistoryState {
   }
 
   private void makeRoom() {
-    int total = jobs.values().stream().mapToInt(JobAttempts::size).sum();
-    Iterator<JobAttempts> oldest = jobs.values().iterator();
-    while (jobs.size() >= mostJobs || total > MOST_ATTEMPTS) {
-      total -= oldest.next().size();
-      oldest.remove();
-    }
+    RetentionRules.surplus(jobs.keySet(), job -> job, job -> 1, mostJobs - 1L)
+        .forEach(jobs::remove);
+    RetentionRules.surplus(jobs.keySet(), job -> job, job -> jobs.get(job).size(), MOST_ATTEMPTS)
+        .forEach(jobs::remove);
   }
 
   /** See {@link JobAttempts#shown}; without attempts if the job is not known. */

@@ -36,6 +36,14 @@ public final class JobStatuses {
     return latest.containsKey(job);
   }
 
+  /** False while the job commits, which takes no slot. */
+  boolean hasTasksLeft(String job) {
+    JobStatus told = latest.get(job);
+    return told != null
+        && (told.maps().done() < told.maps().total()
+            || told.reduces().done() < told.reduces().total());
+  }
+
   public void remove(String job) {
     latest.remove(job);
   }

@@ -1,5 +1,8 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.net.port.ClientLogin;
+import dev.troupe.net.users.Shares;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -22,9 +25,11 @@ final class Budget {
   private final LongAdder used = new LongAdder();
   private final AtomicLong expected = new AtomicLong();
   private final long limit;
+  private final Shares kept;
 
   Budget(long limit) {
     this.limit = limit;
+    this.kept = new Shares(limit, "bytes in flight (troupe.redis.max-bytes-in-flight)");
   }
 
   /** The limit of the settings, but never more than a quarter of the heap, or it would not hold. */
@@ -68,6 +73,43 @@ final class Budget {
   /** True if a connection that holds so much itself, a new batch included, gets no more. */
   boolean refuses(long own) {
     return isExceeded() && (own > SMALL || used.sum() > 2 * limit);
+  }
+
+  /** Begins to count a connection's subscriptions, or its transaction. */
+  Kept keptBy(ClientLogin login) {
+    return new Kept(login);
+  }
+
+  /** Bytes that stay for as long as their client likes, and so count towards its user's share. */
+  final class Kept {
+    private final Shares.Holding holding = kept.open();
+    private final ClientLogin login;
+    private long bytes;
+
+    private Kept(ClientLogin login) {
+      this.login = login;
+    }
+
+    long bytes() {
+      return bytes;
+    }
+
+    /** The error for a client that may not keep so many more. */
+    Optional<String> refusal(long more) {
+      if (refuses(bytes + more)) {
+        return Optional.of(Failures.USED_UP);
+      }
+      return bytes + more <= SMALL
+          ? Optional.empty()
+          : holding.hold(login.user(), bytes + more).map(why -> "BUSY " + why + "; not executed");
+    }
+
+    /** Counts bytes; negative ones are given back. */
+    void add(long more) {
+      bytes += more;
+      used.add(more);
+      holding.set(bytes <= SMALL ? 0 : bytes);
+    }
   }
 
   /** True if one connection that holds so much should give it up for the others. */

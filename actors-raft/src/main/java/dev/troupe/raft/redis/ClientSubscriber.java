@@ -9,6 +9,7 @@ import dev.troupe.raft.redis.feed.Topic;
 import dev.troupe.raft.redis.feed.Topics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -29,15 +30,16 @@ final class ClientSubscriber implements Subscriber {
   private final Loop loop;
   private final Hub hub;
   private final Topics topics;
+  private final Budget.Kept kept;
   private List<byte[]> early; // messages that wait for a confirmation; null if none is due
   private long earlyBytes;
-  private long topicBytes;
   private boolean gone;
 
   ClientSubscriber(RedisConnection connection, Loop loop) {
     this.connection = connection;
     this.client = connection.client();
     this.front = connection.front();
+    this.kept = front.budget.keptBy(client.login);
     this.loop = loop;
     this.hub = front.hub(loop);
     this.topics = client.atSentinelPort ? front.sentinel.topics() : hub.topics();
@@ -45,11 +47,13 @@ final class ClientSubscriber implements Subscriber {
 
   void subscribe(List<Topic> wanted) throws CommandException {
     long bytes = wanted.stream().mapToLong(ClientSubscriber::bytes).sum();
-    if (topicBytes + bytes > MOST_TOPIC_BYTES) {
+    if (kept.bytes() + bytes > MOST_TOPIC_BYTES) {
       throw new CommandException(
           "ERR a connection's subscriptions take at most 64 MiB, with 256 bytes for each");
-    } else if (front.budget.refuses(topicBytes + bytes)) {
-      throw new CommandException(Failures.USED_UP);
+    }
+    Optional<String> refusal = kept.refusal(bytes);
+    if (refusal.isPresent()) {
+      throw new CommandException(refusal.get());
     } else if (client.atSentinelPort) {
       wanted.forEach(topic -> topics.add(topic, this));
       confirm(wanted);
@@ -92,7 +96,7 @@ final class ClientSubscriber implements Subscriber {
 
   private void confirm(List<Topic> wanted) {
     for (Topic topic : wanted) {
-      count(client.topics(topic.isPattern()).add(topic) ? bytes(topic) : 0);
+      kept.add(client.topics(topic.isPattern()).add(topic) ? bytes(topic) : 0);
       Subscriptions.confirm(connection, topic.isPattern() ? "psubscribe" : "subscribe", topic);
     }
   }
@@ -103,7 +107,7 @@ final class ClientSubscriber implements Subscriber {
     Runnable confirm =
         () -> {
           for (Topic topic : named) {
-            count(client.topics(topic.isPattern()).remove(topic) ? -bytes(topic) : 0);
+            kept.add(client.topics(topic.isPattern()).remove(topic) ? -bytes(topic) : 0);
             each.accept(topic);
           }
           last.run();
@@ -174,11 +178,6 @@ final class ClientSubscriber implements Subscriber {
     return (long) TOPIC_OVERHEAD + topic.name().length();
   }
 
-  private void count(long bytes) {
-    topicBytes += bytes;
-    front.budget.add(bytes);
-  }
-
   @Override
   public void onMessage(Topic topic, byte[] resp3, byte[] resp2) {
     loop.execute(
@@ -211,6 +210,6 @@ final class ClientSubscriber implements Subscriber {
     leave(all());
     client.channels.clear();
     client.patterns.clear();
-    count(-topicBytes);
+    kept.add(-kept.bytes());
   }
 }

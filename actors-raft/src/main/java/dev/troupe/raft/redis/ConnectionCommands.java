@@ -52,11 +52,13 @@ final class ConnectionCommands {
       throw new CommandException(
           "ERR AUTH <password> called without any password configured (troupe.redis.password)");
     }
-    authenticate(connection, user, c.text(c.count() - 1));
-    connection.reply(Resp.OK);
+    if (authenticate(connection, user, c.text(c.count() - 1))) {
+      connection.reply(Resp.OK);
+    }
   }
 
-  private static void authenticate(RedisConnection connection, String user, String password)
+  /** False if it has ended the connection, which is beyond its user's share. */
+  private static boolean authenticate(RedisConnection connection, String user, String password)
       throws CommandException {
     ClientLogin login = connection.client().login;
     boolean right =
@@ -66,7 +68,12 @@ final class ConnectionCommands {
     if (!right) {
       login.failed("Redis", user, connection::wake);
       throw new CommandException("WRONGPASS invalid username-password pair or user is disabled.");
+    } else if (login.overShare().isPresent()) {
+      connection.reply(Resp.error("ERR max number of clients reached: " + login.overShare().get()));
+      connection.end();
+      return false;
     }
+    return true;
   }
 
   static void hello(RedisConnection connection, RespCommand c) throws CommandException {
@@ -75,7 +82,9 @@ final class ConnectionCommands {
     String name = null;
     for (int i = 2; i < c.count(); i++) {
       if (c.is(i, "auth") && i + 2 < c.count()) {
-        authenticate(connection, c.text(i + 1), c.text(i + 2));
+        if (!authenticate(connection, c.text(i + 1), c.text(i + 2))) {
+          return;
+        }
         i += 2;
       } else if (c.is(i, "setname") && i + 1 < c.count()) {
         name = ClientCommands.checkedName(c, ++i, "Client names");

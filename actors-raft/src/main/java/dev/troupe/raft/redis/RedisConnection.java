@@ -72,7 +72,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     client.atSlotsPort = port == Port.SLOTS;
     client.atSentinelPort = port == Port.SENTINEL;
     front.connected.put(client.id, client);
-    transaction = new Transaction(front);
+    transaction = new Transaction(front, client.login);
     hubCommands = new HubCommands(this, ctx.executor());
     subscriber = new ClientSubscriber(this, new EventLoopOfHub(ctx.executor()));
     decoder = new RespDecoder(front.limits, front.settings.maxInlineBytes(), ctx.alloc());

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.net.port.ClientLogin;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.kv.KvCommand;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,6 +27,7 @@ final class Transaction {
   private static final int OVERHEAD = 64;
 
   private final Front front;
+  private final Budget.Kept kept;
   private final Map<ByteBuffer, byte[]> watched = new LinkedHashMap<>(); // key to version
   private List<byte[]> commands = new ArrayList<>(0);
   private List<byte[]> known = new ArrayList<>(0); // replies; null for what the group says
@@ -37,10 +40,10 @@ final class Transaction {
   private boolean changes;
   private boolean mayGrow;
   private boolean bulky;
-  private int bytes;
 
-  Transaction(Front front) {
+  Transaction(Front front, ClientLogin login) {
     this.front = front;
+    this.kept = front.budget.keptBy(login);
   }
 
   /** True between MULTI and EXEC or DISCARD. */
@@ -119,7 +122,7 @@ final class Transaction {
 
   private void take(int size) throws CommandException {
     int most = Math.min(front.settings.maxTransactionBytes(), front.limits.maxCommandBytes());
-    if ((long) bytes + size + OVERHEAD > most) {
+    if (kept.bytes() + size + OVERHEAD > most) {
       throw CommandException.refusal(
           "TOOLARGE the transaction is over the limit "
               + (most < front.settings.maxTransactionBytes()
@@ -127,15 +130,11 @@ final class Transaction {
                   : "troupe.redis.max-transaction-bytes = ")
               + most);
     }
-    if (front.budget.refuses((long) bytes + size)) {
-      throw CommandException.refusal(Failures.USED_UP);
+    Optional<String> refusal = kept.refusal(size);
+    if (refusal.isPresent()) {
+      throw CommandException.refusal(refusal.get());
     }
-    count(size + OVERHEAD);
-  }
-
-  private void count(int size) {
-    bytes += size;
-    front.budget.add(size);
+    kept.add((long) size + OVERHEAD);
   }
 
   /**
@@ -252,7 +251,7 @@ final class Transaction {
     watched.clear();
     watches = 0;
     watchesAnswered = 0;
-    count(-bytes); // also of keys whose versions never came
+    kept.add(-kept.bytes()); // also of keys whose versions never came
   }
 
   /** DISCARD, and the end of the connection. */
@@ -275,6 +274,6 @@ final class Transaction {
     changes = false;
     mayGrow = false;
     bulky = false;
-    count(-size);
+    kept.add(-size);
   }
 }

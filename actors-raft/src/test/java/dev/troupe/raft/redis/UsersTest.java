@@ -2,10 +2,14 @@ package dev.troupe.raft.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
+import dev.troupe.net.users.Users;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -101,5 +105,41 @@ class UsersTest {
         assertThat(early.reply()).isEqualTo("+PONG");
       }
     }
+  }
+
+  @Test
+  void aConnectionBeyondItsUsersShareIsToldSoAndClosed() {
+    try (Redis redis = Redis.start("troupe.redis.max-connections = 3")) {
+      redis.users.update(List.of(WRITER));
+      try (RawClient first = redis.connect();
+          RawClient second = redis.connect();
+          RawClient third = redis.connect()) {
+        assertThat(List.of(first.ask("AUTH a"), second.ask("AUTH a"))).containsOnly("+OK");
+        assertThat(third.ask("HELLO 3 AUTH ann a"))
+            .startsWith("-ERR max number of clients reached: the share of ann is 2 of the 3");
+        assertThat(third.isClosed()).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void whatAUserKeepsLeavesMemoryToOthers() {
+    Users users = new Users();
+    users.update(List.of(WRITER, READER));
+    Budget budget = new Budget(1_000_000);
+    Budget.Kept ofAnn = keptBy(budget, users, "a");
+    assertThat(ofAnn.refusal(890_000)).isEmpty();
+    ofAnn.add(890_000);
+    assertThat(keptBy(budget, users, "a").refusal(40_000).orElseThrow())
+        .startsWith("BUSY the share of ann is 900000");
+    assertThat(keptBy(budget, users, "b").refusal(40_000)).isEmpty();
+    ofAnn.add(-890_000);
+    assertThat(keptBy(budget, users, "a").refusal(800_000)).isEmpty();
+  }
+
+  private static Budget.Kept keptBy(Budget budget, Users users, String secret) {
+    ClientLogin login = new ClientLogin(users, "store", Optional.empty(), new EmbeddedChannel());
+    assertThat(login.byToken(secret)).isTrue();
+    return budget.keptBy(login);
   }
 }

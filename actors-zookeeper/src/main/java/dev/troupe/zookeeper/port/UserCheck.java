@@ -57,12 +57,25 @@ final class UserCheck {
       byOwnSecret();
     } else if (both.length == 2 && mayBecome(both[0])) {
       login.byPassword(both[0], both[1]);
+      leaveIfOverShare();
     }
     return login.mayRead() || !settings.users().isEmpty() || !settings.superUsers().isEmpty();
   }
 
   boolean logsIn(DigestResponse response) {
-    return mayBecome(response.user()) && login.byProof(response.user(), response::proves);
+    boolean proved = mayBecome(response.user()) && login.byProof(response.user(), response::proves);
+    leaveIfOverShare();
+    return proved && login.overShare().isEmpty();
+  }
+
+  /**
+   * Without an answer, as ZooKeeper does beyond its maxClientCnxns: the client then tries again,
+   * also at other members, where it would take AUTHFAILED for final.
+   */
+  private void leaveIfOverShare() {
+    if (login.overShare().isPresent()) {
+      login.disconnect();
+    }
   }
 
   private boolean mayBecome(String user) {

@@ -104,7 +104,9 @@ final class SqlCalls implements AutoCloseable {
     try (SqlSession session =
         call.query().get("replica").isPresent() ? database.replicaSession() : database.session()) {
       call.user()
-          .ifPresent(user -> WriteGuard.restrict(session, () -> user.mayWrite(AuroraNode.ROLE)));
+          .ifPresent(
+              user ->
+                  WriteGuard.restrict(session, call.user(), () -> user.mayWrite(AuroraNode.ROLE)));
       int done = 0;
       for (Tokens tokens = new Tokens(script); tokens.hasStatement(); done++) {
         int start = tokens.start();

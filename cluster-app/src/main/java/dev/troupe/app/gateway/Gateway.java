@@ -27,8 +27,8 @@ import org.apache.pekko.util.ByteString;
 @InternalApi
 public final class Gateway implements AutoCloseable {
 
-  /** Three commands at full speed. Further ones wait, or go to another node. */
-  private static final int MOST_CALLS = 24;
+  /** Three commands at full speed, and the reserve. Further ones wait, or go to another node. */
+  private static final int MOST_CALLS = 32;
 
   /** A job's description, or a merge with the longest paths that the master takes. */
   private static final int MOST_BYTES = 8 << 20;

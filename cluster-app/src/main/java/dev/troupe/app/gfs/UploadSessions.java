@@ -6,13 +6,14 @@ import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Shares;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.OverflowStrategy;
@@ -28,12 +29,13 @@ final class UploadSessions {
   /** A command sends an empty piece well within this time. */
   static final Duration IDLE = Duration.ofSeconds(90);
 
-  /** Each holds about four pieces. */
-  private static final int MOST = 16;
+  /** Each holds about four pieces. One user gets 16. */
+  private static final int MOST = 24;
 
   /** So that its command learns why a write has failed between two pieces. */
   private static final Duration KEEP_FAILURE = Duration.ofSeconds(30);
 
+  /** Of one user. */
   private static final int MOST_FAILED = 256;
 
   private record Session(
@@ -42,7 +44,7 @@ final class UploadSessions {
       CompletableFuture<FileStatus> file) {}
 
   private final ActorSystem<?> system;
-  private final Semaphore turns = new Semaphore(MOST);
+  private final Shares turns = new Shares(MOST, "uploads that a node takes at once");
   private final SecureRandom random = new SecureRandom();
   private final Map<Long, Session> sessions = new ConcurrentHashMap<>();
 
@@ -52,8 +54,14 @@ final class UploadSessions {
 
   /** Returns the session's number. */
   CompletionStage<Long> begin(Login user, Sink<ByteString, CompletionStage<FileStatus>> file) {
-    if (sessions.size() > MOST_FAILED || !turns.tryAcquire()) {
-      throw new Gateway.Busy(MOST + " uploads are under way at this node");
+    if (sessions.values().stream().filter(it -> it.user().equals(user.id())).count()
+        > MOST_FAILED) {
+      throw new Gateway.Busy("too many uploads of " + user.name() + " have just failed");
+    }
+    Shares.Holding turn = turns.open();
+    Optional<String> refusal = turn.hold(Optional.of(user), 1);
+    if (refusal.isPresent()) {
+      throw new Gateway.Busy(refusal.get());
     }
     var running =
         Source.<ByteString>queue(1, OverflowStrategy.backpressure())
@@ -65,14 +73,15 @@ final class UploadSessions {
     Session session =
         new Session(user.id(), running.first(), running.second().toCompletableFuture());
     sessions.put(number, session);
-    var unused = session.file().whenComplete((status, failure) -> release(number, failure != null));
+    var unused =
+        session.file().whenComplete((status, failure) -> release(number, turn, failure != null));
     return session.file().isCompletedExceptionally()
         ? session.file().thenApply(never -> number)
         : CompletableFuture.completedFuture(number);
   }
 
-  private void release(long number, boolean failed) {
-    turns.release();
+  private void release(long number, Shares.Holding turn, boolean failed) {
+    turn.close();
     if (failed) {
       system
           .scheduler()

@@ -68,14 +68,18 @@ final class S3Protocol implements HttpProtocol {
     Unsupported.refuseBrowserFeatures(request);
     return authentication
         .identify(request, connection.client())
-        .thenApply(
+        .thenCompose(
             caller -> {
               Operation operation = Operation.of(request);
               if (!caller.may(operation, request)) {
                 throw caller.denied();
               }
-              connection.admit(() -> caller.may(operation, request));
-              return new Call(operation, request, body, caller, storage);
+              return connection
+                  .admit(
+                      caller.login(),
+                      () -> caller.may(operation, request),
+                      S3Error.SLOW_DOWN::because)
+                  .thenApply(admitted -> new Call(operation, request, body, caller, storage));
             });
   }
 

@@ -99,8 +99,9 @@ final class Operations implements HttpProtocol {
           system,
           () -> CompletableFuture.failedFuture(admission.refusal()));
     }
-    connection.admit(caller.get()::mayContinue);
-    return serve(http, client, caller.get());
+    return connection
+        .admit(caller.get().user(), caller.get()::mayContinue, RemoteException.Kind.BUSY::because)
+        .thenCompose(admitted -> serve(http, client, caller.get()));
   }
 
   private CompletionStage<HttpResponse> serve(HttpRequest http, InetAddress client, Caller caller) {

@@ -76,24 +76,27 @@ public final class AdminPort {
     NodeService.Route all = routes::apply;
     NodeService.Route forUsers = all.permitting((user, request) -> user.isValid());
     Config http = ConfigFactory.parseString(HTTP).withFallback(system.settings().config());
+    ServerSettings settings = ServerSettings.create(http);
     return Http.get(system)
         .newServerAt(node.bindHost(), port)
-        .withSettings(ServerSettings.create(http))
+        .withSettings(settings)
         .enableHttps(ConnectionContext.httpsServer(() -> engine(tls, clients.loginRequired())))
-        .bind(
-            (HttpRequest given) -> {
-              HttpRequest request = asLocal(given, node.self());
-              if (hasCertificate(request)) {
-                return all.answer(request);
-              }
-              return isAdmitted(request, clients.networks())
-                  ? logins.answer(request, forUsers)
-                  : LongCalls.refuse(
-                      system,
-                      request,
-                      403,
-                      "this machine is not in troupe.clients.allowed-networks");
-            });
+        .bindFlow(
+            HttpLogins.withShares(
+                settings,
+                (HttpRequest given) -> {
+                  HttpRequest request = asLocal(given, node.self());
+                  if (hasCertificate(request)) {
+                    return all.answer(request);
+                  }
+                  return isAdmitted(request, clients.networks())
+                      ? logins.answer(request, forUsers)
+                      : LongCalls.refuse(
+                          system,
+                          request,
+                          403,
+                          "this machine is not in troupe.clients.allowed-networks");
+                }));
   }
 
   /** A wrong certificate still ends the handshake. */

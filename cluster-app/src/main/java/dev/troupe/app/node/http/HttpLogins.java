@@ -7,8 +7,10 @@ import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.Credential;
 import dev.troupe.net.audit.Origin;
+import dev.troupe.net.http.HttpConnection;
 import dev.troupe.net.port.Authorization;
 import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Shares;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -18,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
@@ -27,6 +30,7 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
@@ -35,6 +39,8 @@ import org.apache.pekko.util.ByteString;
 @InternalApi
 public final class HttpLogins {
   private static final AttributeKey<Login> USER = AttributeKey.create("user", Login.class);
+  private static final AttributeKey<Shares.Holding> PLACE =
+      AttributeKey.create("place", Shares.Holding.class);
   private static final HttpHeader CHALLENGE =
       RawHeader.create("WWW-Authenticate", "Basic realm=\"troupe\"");
 
@@ -89,6 +95,21 @@ public final class HttpLogins {
     return request.getAttribute(AttributeKeys.sslSession).isPresent() ? AdminPort.NAME : "HTTP";
   }
 
+  /** Serves a port's connections, and counts each towards the share of the user who logs in. */
+  static Flow<HttpRequest, HttpResponse, ?> withShares(
+      ServerSettings port, Function<HttpRequest, CompletionStage<HttpResponse>> routes) {
+    Shares shares = new Shares(port.getMaxConnections(), "connections of this port");
+    return Flow.fromMaterializer(
+        (materializer, attributes) -> {
+          Shares.Holding place = shares.open();
+          return Flow.of(HttpRequest.class)
+              .mapAsync(1, request -> routes.apply(request.addAttribute(PLACE, place)))
+              .watchTermination(
+                  (none, end) ->
+                      end.whenCompleteAsync((done, broken) -> place.close(), Runnable::run));
+        });
+  }
+
   CompletionStage<HttpResponse> answer(HttpRequest request, NodeService.Route route) {
     return users.areKnown()
         ? check(request, route)
@@ -116,6 +137,10 @@ public final class HttpLogins {
     if (user.isEmpty()) {
       Duration delay = users.failed(port(request), name, client(request));
       return Patterns.after(delay, system, () -> refuse(request, 401, "wrong user or secret"));
+    }
+    Optional<String> overShare = request.getAttribute(PLACE).flatMap(place -> place.hold(user, 1));
+    if (overShare.isPresent()) {
+      return refuse(request, 503, overShare.get()).thenApply(HttpConnection::closing);
     }
     BooleanSupplier permitted = () -> route.permits(user.get(), request);
     return permitted.getAsBoolean()

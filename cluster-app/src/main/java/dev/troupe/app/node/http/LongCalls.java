@@ -9,6 +9,7 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.RouteSecret;
 import dev.troupe.net.audit.Origin;
 import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Shares;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class LongCalls implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LongCalls.class);
-  private static final int MOST_CALLS = 16;
+  private static final int MOST_CALLS = 24;
   private static final int PIECE_BYTES = 64 << 10;
 
   /** For a client that neither sends nor takes anything. */
@@ -70,8 +70,7 @@ public final class LongCalls implements AutoCloseable {
   private final RouteSecret secret;
   private final Predicate<HttpRequest> admits;
   private final ToIntFunction<Exception> statusOf;
-  private final int mostCalls;
-  private final Semaphore turns;
+  private final Shares turns;
   private final ExecutorService threads;
 
   /**
@@ -99,8 +98,7 @@ public final class LongCalls implements AutoCloseable {
       boolean open,
       ToIntFunction<Exception> statusOf,
       int mostCalls) {
-    this.mostCalls = mostCalls;
-    this.turns = new Semaphore(mostCalls);
+    this.turns = new Shares(mostCalls, "calls of " + role + " that a node takes at once");
     this.system = system;
     this.secret = new RouteSecret(data, role);
     this.admits = RouteGuard.of(secret, open);
@@ -121,11 +119,14 @@ public final class LongCalls implements AutoCloseable {
         String file = secret.file().getFileName().toString();
         return refuse(
             system, request, 403, "this needs the file " + file + " from the node's folder");
-      } else if (!turns.tryAcquire()) {
-        return refuse(system, request, 503, mostCalls + " commands are under way at this node");
+      }
+      Shares.Holding turn = turns.open();
+      Optional<String> refusal = turn.hold(HttpLogins.user(request), 1);
+      if (refusal.isPresent()) {
+        return refuse(system, request, 503, "too many commands: " + refusal.get());
       }
       Call call = new Call(request);
-      threads.execute(() -> call.carryOut(work));
+      threads.execute(() -> call.carryOut(work, turn));
       return call.response.response();
     };
   }
@@ -256,14 +257,14 @@ public final class LongCalls implements AutoCloseable {
       out.flush();
     }
 
-    private void carryOut(Work work) {
+    private void carryOut(Work work, Shares.Holding turn) {
       try (body) {
         try {
           work.run(this);
         } catch (IOException | RuntimeException e) {
           fail(e);
         } finally {
-          turns.release(); // before the answer ends, so that its client may ask again at once
+          turn.close(); // before the answer ends, so that its client may ask again at once
         }
         if (begun) {
           out.close();

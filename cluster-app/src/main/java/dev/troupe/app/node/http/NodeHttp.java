@@ -53,6 +53,7 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Allow;
+import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,7 +130,12 @@ public final class NodeHttp {
       throws Exception {
     NodeHttp http = new NodeHttp(node, services, users);
     int port = node.settings().httpPort();
-    var own = Http.get(node.system()).newServerAt(HOST, port).bind(http::answer);
+    var own =
+        Http.get(node.system())
+            .newServerAt(HOST, port)
+            .bindFlow(
+                HttpLogins.withShares(
+                    ServerSettings.create(node.system().settings().config()), http::answer));
     http.bindings.add(PortBinding.await(own, "port %s (troupe.node.ports.http)".formatted(port)));
     var monitoring = MonitoringSettings.of(node.system().settings().config(), node.settings());
     if (monitoring.isPresent()) {

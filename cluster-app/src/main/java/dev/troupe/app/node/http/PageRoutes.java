@@ -10,6 +10,7 @@ import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.SettingsReader;
 import dev.troupe.app.ops.Json;
 import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Shares;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
@@ -83,7 +83,7 @@ final class PageRoutes {
   private final boolean on;
   private final List<Panel> panels;
   private final List<Panel> onlyForUsers;
-  private final Semaphore reads = new Semaphore(MOST_READS);
+  private final Shares reads = new Shares(MOST_READS, "requests of the page that may wait");
 
   /**
    * @param panels in the order of their tabs
@@ -197,7 +197,7 @@ final class PageRoutes {
     request
         .getHeader(TimeoutAccess.class)
         .ifPresent(access -> access.timeoutAccess().updateTimeout(LIMIT.multipliedBy(2)));
-    return read(data.get(name), request.getUri().query().toMap());
+    return read(HttpLogins.user(request), data.get(name), request.getUri().query().toMap());
   }
 
   private Panel panel(String name) {
@@ -230,13 +230,16 @@ final class PageRoutes {
     }
   }
 
-  private CompletionStage<HttpResponse> read(Panel.Data data, Map<String, String> query) {
-    if (!reads.tryAcquire()) {
-      throw new IllegalStateException("too many requests of the page wait already");
+  private CompletionStage<HttpResponse> read(
+      Optional<Login> user, Panel.Data data, Map<String, String> query) {
+    Shares.Holding turn = reads.open();
+    Optional<String> refusal = turn.hold(user, 1);
+    if (refusal.isPresent()) {
+      throw new IllegalStateException("too many requests: " + refusal.get());
     }
     return now(query)
         .thenCompose(data::read)
-        .whenComplete((json, failure) -> reads.release())
+        .whenComplete((json, failure) -> turn.close())
         .thenApply(json -> json(StatusCodes.OK, json))
         .orTimeout(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
   }

@@ -1,6 +1,8 @@
 package dev.troupe.net.http;
 
 import dev.troupe.net.tls.ClientPortTls;
+import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Shares;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -57,6 +59,8 @@ public final class HttpConnection {
   private final HttpPortSettings settings;
   private final InetAddress client;
   private final BooleanSupplier crowded;
+  private final HttpShares shares;
+  private final Shares.Holding place;
   private final RequestLines lines = new RequestLines();
   private final SharedKillSwitch drop = KillSwitches.shared("http-connection");
 
@@ -71,7 +75,10 @@ public final class HttpConnection {
       ActorSystem<?> system,
       HttpPortSettings settings,
       InetAddress client,
-      BooleanSupplier crowded) {
+      BooleanSupplier crowded,
+      HttpShares shares) {
+    this.shares = shares;
+    this.place = shares.open();
     this.system = system;
     this.settings = settings;
     this.client = client;
@@ -195,10 +202,26 @@ public final class HttpConnection {
     return client;
   }
 
-  /** Notes that a request has been let in. It is asked again whenever the list of users changes. */
-  public synchronized void admit(BooleanSupplier mayContinue) {
-    untilAdmitted.cancel();
-    allowed = mayContinue;
+  /**
+   * Lets a request in, once its user's share of the port has room for this connection.
+   *
+   * @param mayContinue is asked whenever the list of users changes
+   * @param busy makes the failure of a request that gets no room
+   */
+  public CompletionStage<Void> admit(
+      Optional<Login> user, BooleanSupplier mayContinue, Function<String, RuntimeException> busy) {
+    synchronized (this) {
+      untilAdmitted.cancel();
+      allowed = mayContinue;
+    }
+    return shares
+        .take(place, user)
+        .thenAccept(
+            refusal -> {
+              if (refusal.isPresent()) {
+                throw busy.apply(refusal.get());
+              }
+            });
   }
 
   /** Ends a transfer whose client has lost the right to it. */
@@ -210,6 +233,7 @@ public final class HttpConnection {
 
   private synchronized void end() {
     ended = true;
+    place.close();
     timer.cancel();
     untilAdmitted.cancel();
   }

@@ -76,6 +76,7 @@ public final class HttpPort implements AutoCloseable {
   private final HttpProtocol protocol;
   private final Optional<ClientPortTls> tls;
   private final ConnectionLimit limit;
+  private final HttpShares shares;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
   private final Set<HttpConnection> connections = ConcurrentHashMap.newKeySet();
   private volatile Runnable endWatch;
@@ -93,6 +94,7 @@ public final class HttpPort implements AutoCloseable {
     tls.ifPresent(
         it -> it.onRefusedCertificate(() -> Audit.get(system).certificateRefused(name, null)));
     this.limit = settings.access().newLimit();
+    this.shares = new HttpShares(system, limit.shares(), settings.requestWait());
     Config own =
         ConfigFactory.parseString(
             HTTP.formatted(protocol.malformed().getName(), protocol.parsing()));
@@ -145,7 +147,8 @@ public final class HttpPort implements AutoCloseable {
       return CompletableFuture.completedFuture(Done.done());
     }
     var connection =
-        new HttpConnection(system, settings, socket.remoteAddress().getAddress(), this::isCrowded);
+        new HttpConnection(
+            system, settings, socket.remoteAddress().getAddress(), limit::isCrowded, shares);
     connections.add(connection);
     if (closed) {
       connection.drop();
@@ -184,10 +187,6 @@ public final class HttpPort implements AutoCloseable {
       return protocol.answer(request, connection);
     }
     return CompletableFuture.completedFuture(protocol.forbidden(request, why));
-  }
-
-  private boolean isCrowded() {
-    return limit.open() > settings.access().maxConnections() / 2;
   }
 
   /** The number at which it listens. */

@@ -3,12 +3,14 @@ package dev.troupe.net.port;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Shares;
 import dev.troupe.net.users.Users;
 import dev.troupe.net.users.Verifier;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.security.MessageDigest;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.pekko.annotation.InternalApi;
@@ -16,7 +18,8 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * Tracks who one connection is, and what it may do with a system. A secret of the port's own
  * settings gives the right to write. A connection that loses a right is closed, so that no
- * transaction or watch outlives it. Any thread may ask; only the connection's may log in.
+ * transaction or watch outlives it. From its login on it counts towards its user's share of the
+ * port. Any thread may ask; only the connection's may log in.
  */
 @InternalApi
 public final class ClientLogin {
@@ -27,10 +30,15 @@ public final class ClientLogin {
     ADMIN
   }
 
+  private static final int LOGIN_SECONDS = 10;
+
   private final Users users;
   private final String system;
   private final Optional<String> secret;
   private final Channel client;
+  private final ConnectionLimit limit;
+  private final Shares.Holding place;
+  private Optional<String> overShare = Optional.empty();
   private volatile Optional<Login> user = Optional.empty();
   private volatile boolean knowsSecret;
   private Level granted;
@@ -45,6 +53,37 @@ public final class ClientLogin {
     users.closeUnless(client, this::keepsRights);
     var unused = client.closeFuture().addListener(closed -> noteFailedHandshake());
     granted = level();
+    ConnectionLimit ofPort = client.attr(ClientPort.LIMIT).get();
+    limit = ofPort == null ? new ConnectionLimit("no port", 1) : ofPort;
+    place = limit.shares().open();
+    var unusedRelease = client.closeFuture().addListener(closed -> place.close());
+    if (ofPort != null && isDemanded()) {
+      Future<?> watch =
+          client
+              .eventLoop()
+              .scheduleWithFixedDelay(
+                  this::makeRoom, LOGIN_SECONDS, LOGIN_SECONDS, TimeUnit.SECONDS);
+      var unusedToo = client.closeFuture().addListener(closed -> watch.cancel(false));
+    }
+  }
+
+  /** Connections that never log in belong to no share, and could fill the reserve. */
+  private void makeRoom() {
+    if (limit.isCrowded() && !mayRead()) {
+      disconnect();
+    }
+  }
+
+  public void disconnect() {
+    var unused = client.close();
+  }
+
+  /**
+   * Why the last login did not count though its secret was right. The connection is anonymous then,
+   * and the protocol must end it.
+   */
+  public Optional<String> overShare() {
+    return overShare;
   }
 
   private void noteFailedHandshake() {
@@ -127,8 +166,13 @@ public final class ClientLogin {
   }
 
   private void become(Optional<Login> proved, boolean bySecret) {
-    knowsSecret = bySecret;
-    user = proved;
+    boolean named = bySecret || proved.isPresent();
+    overShare = named ? place.hold(proved, 1) : Optional.empty();
+    if (!named || overShare.isPresent()) {
+      place.set(0);
+    }
+    knowsSecret = bySecret && overShare.isEmpty();
+    user = proved.filter(it -> overShare.isEmpty());
     granted = level();
   }
 
@@ -139,6 +183,9 @@ public final class ClientLogin {
 
   /** The same for a connection that stays. It takes no request while it {@link #isPaused}. */
   public void failed(String port, String name, Runnable resume) {
+    if (overShare.isPresent()) {
+      return;
+    }
     if (!users.areRequired() || paused) {
       users.refused(port, name, client.remoteAddress());
       return;

@@ -13,6 +13,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.BindException;
@@ -34,6 +35,10 @@ public final class ClientPort implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
   private static final long CLOSE_MILLIS = 5_000;
+
+  /** Tells a {@link ClientLogin} the limit of its connection's port. */
+  static final AttributeKey<ConnectionLimit> LIMIT =
+      AttributeKey.valueOf(ClientPort.class, "limit");
 
   /** Connections beyond the limit that stay long enough to be told so, or to cancel a statement. */
   private static final int SPARE = 64;
@@ -126,6 +131,7 @@ public final class ClientPort implements AutoCloseable {
       if (within || spare.tryAcquire()) {
         Runnable leave = within ? limit::leave : spare::release;
         var unused = client.closeFuture().addListener(closed -> leave.run());
+        client.attr(LIMIT).set(limit);
         protocol.serve(client, within);
         return;
       }

@@ -1,6 +1,7 @@
 package dev.troupe.net.port;
 
 import dev.troupe.net.tls.Complaints;
+import dev.troupe.net.users.Shares;
 import java.util.concurrent.Semaphore;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
@@ -12,11 +13,23 @@ public final class ConnectionLimit {
   private final String setting;
   private final int most;
   private final Semaphore free;
+  private final Shares shares;
 
   public ConnectionLimit(String setting, int most) {
     this.setting = setting;
     this.most = most;
     this.free = new Semaphore(most);
+    this.shares = new Shares(most, "connections (" + setting + ")");
+  }
+
+  /** Counts the connections that have logged in, by their users. */
+  public Shares shares() {
+    return shares;
+  }
+
+  /** Whether more than half are open. */
+  public boolean isCrowded() {
+    return open() > most / 2;
   }
 
   /** Counts a new connection, or returns false if the port is full. */

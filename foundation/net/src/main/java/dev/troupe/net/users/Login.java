@@ -87,6 +87,10 @@ public final class Login {
     return users.areKnown();
   }
 
+  int reservePercent() {
+    return users.reservePercent;
+  }
+
   private boolean has(String system, Predicate<Right> suffices) {
     return is(
         user -> {

@@ -1,6 +1,7 @@
 package dev.troupe.net.users;
 
 import com.typesafe.config.Config;
+import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.audit.Action;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.audit.AuditEvent;
@@ -35,12 +36,16 @@ public final class Users implements Extension {
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
   private static final String ALWAYS = "troupe.clients.login-required";
   private static final int WAIT_SECONDS = 10;
+  private static final int USUAL_RESERVE_PERCENT = 10;
   private static final ExtensionId<Users> ID =
       new ExtensionId<>() {
         @Override
         public Users createExtension(ActorSystem<?> system) {
           Config config = system.settings().config();
-          return new Users(config.hasPath(ALWAYS) && config.getBoolean(ALWAYS), Audit.get(system));
+          return new Users(
+              config.hasPath(ALWAYS) && config.getBoolean(ALWAYS),
+              Audit.get(system),
+              reserveIn(config));
         }
       };
 
@@ -57,17 +62,26 @@ public final class Users implements Extension {
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private final FailedLogins failures = new FailedLogins();
   private final boolean always;
+  final int reservePercent;
   private final Audit audit;
   private volatile View view = new View(true, Map.of(), Map.of(), Map.of(), Map.of());
 
   /** An empty list, for a port outside a node. */
   public Users() {
-    this(false, new Audit());
+    this(false, new Audit(), USUAL_RESERVE_PERCENT);
   }
 
-  private Users(boolean always, Audit audit) {
+  private Users(boolean always, Audit audit, int reservePercent) {
     this.audit = audit;
     this.always = always;
+    this.reservePercent = reservePercent;
+  }
+
+  /** Reads {@link ShareRules#RESERVE}, and throws with its key if it is out of bounds. */
+  private static int reserveIn(Config config) {
+    return config.hasPath(ShareRules.RESERVE)
+        ? new CheckedConfig(config, "troupe.clients").count("reserve-percent", 0, 50)
+        : USUAL_RESERVE_PERCENT;
   }
 
   /** The one of this ActorSystem. */

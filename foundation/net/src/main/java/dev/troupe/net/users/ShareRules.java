@@ -1,0 +1,42 @@
+package dev.troupe.net.users;
+
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Decides how much of a bounded thing one user may hold. The end of each limit is a reserve. Until
+ * the use reaches it, anybody gets what she asks for. Within it a user holds no more than she
+ * leaves free, so something is always left for the next user, and the last for an administrator.
+ */
+@InternalApi
+public final class ShareRules {
+  /** The setting with the reserve's percentage. */
+  public static final String RESERVE = "troupe.clients.reserve-percent";
+
+  /** A percentage of a small limit would not let one command work. */
+  private static final int LEAST_RESERVE = 8;
+
+  private ShareRules() {}
+
+  /** The most that a user may hold while the others hold so much. */
+  static long share(long limit, long others, int reservePercent) {
+    long least = reservePercent == 0 ? 0 : Math.min(LEAST_RESERVE, limit / 3);
+    long reserve = Math.max(least, (long) (limit * (double) reservePercent / 100));
+    return Math.max(limit - reserve - others, (limit - others) / 2);
+  }
+
+  /**
+   * Why a user may not hold so much in all; empty if she may. An administrator has no share.
+   *
+   * @param what names the limit's unit in the plural, and its setting if it has one
+   */
+  public static Optional<String> refusal(
+      Login user, long wanted, long others, long limit, String what) {
+    long share = Math.max(0, share(limit, others, user.reservePercent()));
+    return wanted <= share || user.isAdmin()
+        ? Optional.empty()
+        : Optional.of(
+            "the share of %s is %s of the %s %s; the rest is in use or kept for other users (%s)"
+                .formatted(user.name(), share, limit, what, RESERVE));
+  }
+}
