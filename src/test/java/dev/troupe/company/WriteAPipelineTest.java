@@ -96,6 +96,24 @@ class WriteAPipelineTest {
   }
 
   @Test
+  void withoutAnOutputItPrintsWhatHeadWouldAndKeepsNothing() throws IOException {
+    String[] run = {"mr", "run", "--local", SINCE, source, at("orders"), at("customers")};
+
+    String shown = Cli.execute(run).expect(0).out();
+
+    assertThat(shown.lines()).hasSize(4).last().asString().matches("2 +Bo +1 +0.25");
+    assertThat(folder.toFile().list()).containsOnly("BestCustomers.java", "orders", "customers");
+    assertThat(Cli.execute(with(run, "--key=k")).expect(2).err()).contains("need an output folder");
+    Cli.execute(with(run, at("best"))).expect(0);
+    assertThat(Cli.execute("gfs", "head", "--local", at("best")).expect(0).out()).isEqualTo(shown);
+    assertThat(Cli.execute(with(run, at("best"))).expect(1).err()).contains("there already");
+  }
+
+  private static String[] with(String[] words, String more) {
+    return Stream.concat(Stream.of(words), Stream.of(more)).toArray(String[]::new);
+  }
+
+  @Test
   void explainNeedsNoClusterAndNoInput() {
     assertThat(
             Cli.execute("mr", "run", "--explain", SINCE, source, "/a", "/b", "/c").expect(0).out())

@@ -67,7 +67,8 @@ public final class GfsTree implements FileTree {
     return gfs.list(path).thenApply(files -> files.stream().map(GfsTree::entry).toList());
   }
 
-  private static Entry entry(FileStatus file) {
+  /** The file or folder as a walk sees it. */
+  public static Entry entry(FileStatus file) {
     Kind kind =
         switch (file.kind()) {
           case FOLDER -> Kind.FOLDER;

@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.task.logged.TableShape;
+import dev.troupe.mapreduce.task.packing.OutputKinds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,11 @@ public final class ChainRun implements Steps {
     /** The absolute path of the chain's output. */
     String output();
 
+    /** The output, if the last step must name it because the chain has no status of its own. */
+    default Optional<String> outputForName() {
+      return Optional.empty();
+    }
+
     /** The names in a folder; none if it is not there. */
     List<String> names(String folder);
 
@@ -121,6 +127,7 @@ public final class ChainRun implements Steps {
   private final Map<String, JobStatus> kept = new HashMap<>();
   private final Map<String, String> named = new TreeMap<>();
   private boolean begun;
+  private boolean forgone;
   private int count;
   private long begunMillis;
 
@@ -155,7 +162,9 @@ public final class ChainRun implements Steps {
       throw new InvalidJobException(e.getMessage(), e);
     }
     JobStatus last = statusOf(result);
-    if (named.containsValue(result.folder())) {
+    if (forgone) {
+      return ofChain(last, output);
+    } else if (named.containsValue(result.folder())) {
       backend.commit(result.folder(), named);
     } else {
       backend.commit(result.folder());
@@ -178,6 +187,13 @@ public final class ChainRun implements Steps {
 
   private void begin(Optional<JobSpec> writer) {
     if (begun) {
+      return;
+    } else if (forgone) { // so there is no table to look at, and none that needs a log
+      if (OutputKinds.isDelta(writer.map(JobSpec::parameters).orElse(parameters.asMap()))) {
+        parameters =
+            new Parameters(joined(parameters.asMap(), Map.of(OutputKinds.KIND, "parquet")));
+      }
+      begun = true;
       return;
     }
     Map<String, String> more = backend.kept(writer);
@@ -254,6 +270,17 @@ public final class ChainRun implements Steps {
   /** If the chain returns one of the steps kept so, each becomes a folder within the output. */
   public void keepAs(String name, Step step) {
     named.put(name, step.folder());
+  }
+
+  /** Comes before the first step, and lets the chain end without an output. */
+  public void forgoOutput() {
+    forgone = true;
+  }
+
+  /** The folders that this result would make the output, by name; a single one has "". */
+  public Map<String, String> outputs(Step result) {
+    statusOf(result);
+    return named.containsValue(result.folder()) ? Map.copyOf(named) : Map.of("", result.folder());
   }
 
   /** Gives a step the name and the counters that the chain reports if it becomes the output. */

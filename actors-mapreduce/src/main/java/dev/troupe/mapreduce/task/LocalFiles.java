@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.filter.FolderSkipping;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Input on the local disk in the place of GFS. */
 public final class LocalFiles {
@@ -36,6 +38,12 @@ public final class LocalFiles {
   /** The files that are the job's input, in its order; those of a folder sorted by path. */
   public static List<Path> of(JobSpec job) throws IOException {
     return listing(job).files().stream().map(file -> Path.of(file.path())).toList();
+  }
+
+  /** The local disk, for a reader of tables. */
+  @InternalApi
+  public static LogSource source() {
+    return new LocalTree();
   }
 
   static InputListing listing(JobSpec job) throws IOException {

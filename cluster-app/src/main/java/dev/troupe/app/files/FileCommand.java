@@ -81,7 +81,7 @@ public abstract class FileCommand implements Callable<Integer> {
   }
 
   @Override
-  public final Integer call() throws Exception {
+  public Integer call() throws Exception {
     RemoteFiles files = onlyReads() ? group(spec).connectToRead() : group(spec).connect();
     try (files) {
       resolvePaths(files);
@@ -89,6 +89,11 @@ public abstract class FileCommand implements Callable<Integer> {
     } catch (IOException | RuntimeException e) {
       return files.explain(e);
     }
+    return printResult();
+  }
+
+  /** Ends the output, and returns the exit status. */
+  protected int printResult() {
     if (json() && !result.isEmpty()) {
       spec.commandLine().getOut().println(TextTable.encodable(result.toPrettyString()));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.preview.FileContents;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
@@ -11,7 +12,9 @@ import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.rights.ConfinedGfs;
 import dev.troupe.gfs.rights.FileIds;
+import dev.troupe.gfs.rights.PathRights;
 import dev.troupe.gfs.rights.UserRights;
+import dev.troupe.mapreduce.owner.OwnerRights;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Right;
 import java.util.Locale;
@@ -21,8 +24,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** The data of the page's tab Files: a part of a folder, or of a file's chunks. */
+/**
+ * The data of the page's tab Files: a part of a folder, or of a file's chunks, and their content.
+ */
 final class GfsPanel {
 
   /** Entries or chunks in one answer. */
@@ -33,13 +40,51 @@ final class GfsPanel {
   /**
    * @param gfs starts the client at its first use
    */
-  static Panel of(Supplier<Gfs> gfs) {
+  static Panel of(Supplier<Gfs> gfs, FileContents contents) {
     return new Panel(
         "files",
         "Files",
         GfsPanel.class,
         Map.of("path", query -> read(gfs.get(), query)),
-        Optional.of(user -> Map.of("path", query -> read(gfs.get(), user, query))));
+        Optional.of(user -> Map.of("path", query -> read(gfs.get(), user, query))),
+        Map.of(
+            "head", (user, query) -> head(gfs.get(), user, query, contents),
+            "download", (user, query) -> download(gfs.get(), user, query, contents)));
+  }
+
+  private static CompletionStage<HttpResponse> head(
+      Gfs gfs, Optional<Login> user, Map<String, String> query, FileContents contents) {
+    // A table's reader also looks for a log in the folders above, as a user's commands may.
+    Gfs own = confined(gfs, user.map(it -> new OwnerRights(it, Optional.empty())));
+    return readable(gfs, user, query)
+        .thenCompose(file -> contents.head(own, file, query.getOrDefault("version", "")))
+        .thenApply(
+            json -> HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, json + "\n"))
+        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(withStatus(failure)));
+  }
+
+  private static CompletionStage<HttpResponse> download(
+      Gfs gfs, Optional<Login> user, Map<String, String> query, FileContents contents) {
+    return readable(gfs, user, query)
+        .thenApply(file -> contents.download(gfs, file, () -> mayRead(user, file.path())))
+        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(withStatus(failure)));
+  }
+
+  private static CompletionStage<FileStatus> readable(
+      Gfs gfs, Optional<Login> user, Map<String, String> query) {
+    String path = NamespacePathRules.normal(query.getOrDefault("path", "/"));
+    return mayRead(user, path)
+        ? confined(gfs, user.map(UserRights::new)).stat(path)
+        : CompletableFuture.failedStage(
+            new UserRights(user.orElseThrow()).denial(PathRights.Use.READ, path));
+  }
+
+  private static boolean mayRead(Optional<Login> user, String path) {
+    return user.map(it -> new UserRights(it).allows(PathRights.Use.READ, path)).orElse(true);
+  }
+
+  private static Gfs confined(Gfs gfs, Optional<PathRights> rights) {
+    return rights.isEmpty() ? gfs : new ConfinedGfs(gfs, rights.get(), FileIds.TRUSTED);
   }
 
   /** A folder above the user's own shows only the way to them. */
@@ -49,7 +94,7 @@ final class GfsPanel {
       return read(new ConfinedGfs(gfs, new UserRights(user), FileIds.TRUSTED), query);
     }
     String above = path.equals("/") ? path : path + "/";
-    ObjectNode json = folder(path).put("more", false);
+    ObjectNode json = folder(path).put("more", false).put("above", true);
     user.rightsTo(GfsService.NAME).stream()
         .map(Right::folder)
         .filter(own -> own.startsWith(above))

@@ -6,6 +6,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.preview.FileContents;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.cluster.GfsNode;
@@ -39,6 +40,7 @@ final class GfsPart implements NodeService.Running {
   private final Cancellable tell;
   private final int maxReplicas;
   private final GfsGateway gateway;
+  private final FileContents contents;
 
   GfsPart(NodeContext node, GfsNode gfs, Optional<WebHdfsPort> webHdfs) {
     this.node = node;
@@ -46,6 +48,7 @@ final class GfsPart implements NodeService.Running {
     this.webHdfs = webHdfs;
     this.gateway = new GfsGateway(node, gfs);
     ActorSystem<?> system = node.system();
+    contents = new FileContents(system);
     maxReplicas = ChunkServerSettings.of(system.settings().config()).storage().maxReplicas();
     Behavior<LostChunks> hearing =
         Behaviors.receiveMessage(
@@ -142,7 +145,7 @@ final class GfsPart implements NodeService.Running {
 
   @Override
   public List<Panel> panels() {
-    return List.of(GfsPanel.of(gfs::client));
+    return List.of(GfsPanel.of(gfs::client, contents));
   }
 
   @Override
@@ -153,6 +156,7 @@ final class GfsPart implements NodeService.Running {
   @Override
   public void close() {
     gateway.close();
+    contents.close();
     tell.cancel();
     webHdfs.ifPresent(WebHdfsPort::close);
     gfs.stop();

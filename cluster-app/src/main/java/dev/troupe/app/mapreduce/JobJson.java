@@ -52,7 +52,8 @@ public final class JobJson {
         .put("name", stage.name())
         .put("number", stage.number())
         .put("count", stage.count())
-        .put("work", stage.work());
+        .put("work", stage.work())
+        .put("output", stage.output().orElse(null));
   }
 
   private static ObjectNode of(TaskCount tasks) {

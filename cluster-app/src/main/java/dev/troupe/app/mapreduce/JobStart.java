@@ -4,11 +4,14 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;
+import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.cluster.JobAttachments;
+import dev.troupe.mapreduce.cluster.JobPreparation;
 import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.cluster.KeyedWork;
 import dev.troupe.mapreduce.commit.Unconfirmed;
@@ -139,6 +142,21 @@ public final class JobStart {
   public void confirm(JobStatus done, Map<String, String> parameters) {
     GfsConnection.await(
         Unconfirmed.confirm(new JobClientFiles(client), done.outputFolder(), parameters));
+  }
+
+  /** GFS with the rights of the command's user. */
+  @InternalApi
+  public JobFiles files() {
+    return new JobClientFiles(client);
+  }
+
+  /**
+   * A new name for a folder in which the command may prepare a commit. It is swept if the command
+   * dies.
+   */
+  @InternalApi
+  public String newFolder(String name) {
+    return ChainJob.folder(JobPreparation.newId(client.owner(), name));
   }
 
   /** The position of an input tells its mapper, so such a job keeps its patterns. */

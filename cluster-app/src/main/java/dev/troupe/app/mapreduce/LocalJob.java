@@ -22,13 +22,20 @@ public final class LocalJob {
 
   private LocalJob() {}
 
-  /** Returns when the output is there. */
+  /**
+   * Returns when the output is there.
+   *
+   * @param chain empty if the request names a job
+   */
   public static JobStatus run(
-      JobRequest request, JobLoader loader, Map<String, Path> sideFiles, Map<String, String> given)
+      JobRequest request,
+      Optional<Chain> chain,
+      JobLoader loader,
+      Map<String, Path> sideFiles,
+      Map<String, String> given)
       throws IOException, InterruptedException {
     Map<String, String> parameters = new TreeMap<>(given);
     sideFiles.forEach((name, file) -> parameters.put(SideFiles.PREFIX + name, file.toString()));
-    Optional<Chain> chain = loader.chain(request.job());
     try {
       if (chain.isPresent()) {
         return LocalRunner.toEnd(

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
  * A tab of the node's page. The browser runs {@code page/NAME.js}, a resource beside the class
@@ -20,6 +21,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param owner null for a {@link #link}
  * @param data by key, in lower-case letters
  * @param ofUser the data as a user may see them, who then needs only some right to the service
+ * @param contents by key; they check the user's rights themselves
  */
 @InternalApi
 public record Panel(
@@ -27,7 +29,18 @@ public record Panel(
     String title,
     Class<?> owner,
     Map<String, Data> data,
-    Optional<Function<Login, Map<String, Data>>> ofUser) {
+    Optional<Function<Login, Map<String, Data>>> ofUser,
+    Map<String, Content> contents) {
+
+  /** For a panel that shows nothing of what users have stored. */
+  public Panel(
+      String name,
+      String title,
+      Class<?> owner,
+      Map<String, Data> data,
+      Optional<Function<Login, Map<String, Data>>> ofUser) {
+    this(name, title, owner, data, ofUser, Map.of());
+  }
 
   /** For the readers of a whole service. */
   public Panel(String name, String title, Class<?> owner, Map<String, Data> data) {
@@ -44,6 +57,16 @@ public record Panel(
      * @param query the address's parameters, which may be anything
      */
     CompletionStage<? extends JsonNode> read(Map<String, String> query);
+  }
+
+  /**
+   * Like {@link Data}, for what users have stored. It may take longer and need not be JSON, and a
+   * node with TLS gives it only to a user who has logged in.
+   */
+  @FunctionalInterface
+  public interface Content {
+    /** The user is empty in a cluster without users. */
+    CompletionStage<HttpResponse> answer(Optional<Login> user, Map<String, String> query);
   }
 
   /** A tab that leads to {@code /NAME}, a {@link NodeService.Route} with HTML of its own. */

@@ -147,6 +147,12 @@ final class Browser implements AutoCloseable {
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
   }
 
+  void downloadTo(Path folder) {
+    devTools(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", folder.toString()));
+  }
+
   /** Light or dark. */
   void prefer(String scheme) {
     var feature = Map.of("name", "prefers-color-scheme", "value", scheme);

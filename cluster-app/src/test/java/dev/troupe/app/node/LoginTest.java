@@ -203,6 +203,16 @@ class LoginTest {
         .contains("/home/ann")
         .doesNotContain("bob");
     assertThat(page("ann", "/page/files/path?path=/home/bob")).startsWith("400");
+    for (String key : List.of("head", "download")) {
+      String of = "/page/files/" + key + "?path=";
+      assertThat(page("bob", of + "/home/bob/text")).startsWith("200").contains("to be or not");
+      for (String path :
+          List.of("/home/bob/text", "/home/bob/none", "/home/ann/../bob/text", "/home")) {
+        assertThat(page("ann", of + path))
+            .startsWith("400")
+            .doesNotContain("to be or not", "there is no");
+      }
+    }
   }
 
   @Test
@@ -288,6 +298,33 @@ class LoginTest {
     as("ann", 0, "gfs put @entry /home/ann/t/_delta_log/00000000000000000001.json");
     assertThat(as("ann", 1, "mr wordcount /home/ann/t /home/ann/stolen"))
         .contains("ann may not read /home/bob/text");
+    assertThat(page("ann", "/page/files/head?path=/home/ann/t"))
+        .contains("ann may not read /home/bob/text");
+    assertThat(page("ann", "/page/files/head?path=/home/ann/t&version=0"))
+        .contains("total", "\"4\"");
+  }
+
+  @Test
+  void aRunWithoutAnOutputShowsItsRowsAndLeavesNothing() throws IOException {
+    assumeSandbox();
+    Files.writeString(
+        top.resolve("Look.java"),
+        """
+        import dev.troupe.mapreduce.pipeline.*;
+        public class Look extends Query {
+          record Line(String first, int letters) {}
+          public Output define(Inputs in) {
+            var both = in.lines(0).union(in.lines(1));
+            return both.map(line -> new Line(line.substring(0, 5), 2)).write(DELTA);
+          }
+        }
+        """);
+    String before = as("bob", 0, "gfs ls -R /home/bob");
+
+    assertThat(as("bob", 0, "mr run @Look.java /home/bob/text /home/bob/text"))
+        .containsIgnoringWhitespaces("first letters String Integer to be 2 to be 2");
+    assertThat(as("bob", 0, "gfs ls -R /home/bob")).isEqualTo(before);
+    assertThat(as("admin", 0, "gfs ls /.mapreduce")).doesNotContain("_temporary-bob");
   }
 
   @Test

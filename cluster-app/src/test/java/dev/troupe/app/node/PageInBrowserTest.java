@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import static dev.troupe.app.node.HeldJob.MARKUP;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
@@ -17,8 +18,10 @@ import dev.troupe.vmft.GuestSpec;
 import dev.troupe.vmft.Guests;
 import dev.troupe.vmft.VmNode;
 import dev.troupe.vmft.wasm.WasmLoader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -30,6 +33,8 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +101,10 @@ class PageInBrowserTest {
       gfs = GfsNode.get(nodes.system(0)).client();
       clusterAndEmptyViews();
       files();
+      aTableWithTwoVersions();
+      cellsStayText();
+      textsAndDownloads();
+      filesThatAreDamagedOrHuge();
       chains();
       aurora();
       guests();
@@ -162,12 +171,97 @@ class PageInBrowserTest {
     assertThat(browser.count("tbody tr")).isEqualTo(21);
     check("folder");
     browser.follow("w".repeat(200) + "\\u202etxt.exe");
-    browser.awaitText("6,619,136 bytes", "Next chunks");
+    browser.awaitText("6,619,136 bytes", "Next chunks", "neither text nor a table");
     assertThat(browser.count("tbody tr")).isEqualTo(100);
     check("file");
     browser.follow("Next chunks");
     browser.awaitText("6,553,600", "Previous chunks", "n1");
     assertThat(browser.count("tbody tr")).isEqualTo(1);
+  }
+
+  /** Its screenshot is the manual's picture. */
+  private void aTableWithTwoVersions() throws IOException {
+    String csv =
+        """
+        order,day,shop,product,quantity,total,coupon
+        10411,2026-12-01,north,green tea,3,13.50,
+        10412,2026-12-01,harbour,coffee beans,2,23.80,WINTER
+        10413,2026-12-01,south,cocoa,8,50.00,
+        """;
+    Path local = folder.resolve("sales");
+    Commands commands = new Commands(folder);
+    String source = Files.writeString(folder.resolve("sales.csv"), csv).toString();
+    commands.run(
+        ExitCode.OK,
+        "mr",
+        "convert",
+        "--local",
+        "--to=delta",
+        "--type=total=decimal(9,2)",
+        source,
+        local.toString());
+    try (Stream<Path> files = Files.list(local)) {
+      Path part = files.filter(it -> it.toString().endsWith(".parquet")).findAny().orElseThrow();
+      Files.writeString(
+          local.resolve("_delta_log/00000000000000000001.json"),
+          """
+          {"commitInfo":{"operation":"WRITE"}}
+          {"add":{"path":"again.parquet","partitionValues":{},"size":%s,"modificationTime":1,"dataChange":true}}
+          """
+              .formatted(Files.size(Files.copy(part, local.resolve("again.parquet")))));
+    }
+    commands.run(ExitCode.OK, "gfs", "put", "-r", local.toString(), "/sales");
+
+    open(1, "#files?path=/sales");
+    browser.awaitText("quantity", "BigDecimal", "23.80", "6 rows", "Version 1", "WRITE");
+    assertThat(browser.count(".rows .missing")).isEqualTo(4);
+    check("table");
+    browser.follow("Version 0");
+    browser.awaitText("Rows of version 0", "3 rows");
+  }
+
+  private void cellsStayText() throws IOException {
+    await(gfs.writeString("/odd.csv", "id,#<img>\n" + "9007199254740993,<img src=x>\n".repeat(30)));
+    open(1, "#files?path=/odd.csv");
+    browser.awaitText("#<img>", "9007199254740993", "<img src=x>", "The first 20 rows");
+    check("cells");
+  }
+
+  private void textsAndDownloads() throws Exception {
+    String text = "<script>document.title = 'ran'</script>\n." + "é".repeat(600_000);
+    await(gfs.writeString("/a b.html", text));
+    open(1, "#files?path=/a+b.html");
+    browser.awaitText("<script>document.title", "The first 32.0");
+    assertThat(browser.text()).as("no half of a letter").doesNotContain("\ufffd");
+    check("text");
+    Path saved = Files.createDirectory(folder.resolve("downloads")).resolve("a b.html");
+    browser.downloadTo(saved.getParent());
+    browser.follow("Download");
+    Await.until(() -> Files.exists(saved));
+    assertThat(Files.readString(saved).equals(text)).isTrue();
+
+    Files.delete(saved);
+    open(1, "page/files/download?path=/a+b.html"); // as if from the address bar
+    Await.until(() -> Files.exists(saved));
+    assertThat(browser.eval("document.title").asText()).isEqualTo("a b.html · Troupe");
+  }
+
+  /** The rows of the packed file have 315 MB. */
+  private void filesThatAreDamagedOrHuge() throws IOException {
+    await(gfs.writeString("/cut.parquet", "PAR1 and no more"));
+    open(1, "#files?path=/cut.parquet");
+    browser.awaitText("No rows: ", "Download");
+    ByteArrayOutputStream row = new ByteArrayOutputStream();
+    try (OutputStream packed = new GZIPOutputStream(row)) {
+      packed.write(("{\"a\":\"" + "x".repeat(15_000_000) + "\"}\n").getBytes(UTF_8));
+    }
+    await(
+        Source.repeat(ByteString.fromArray(row.toByteArray()))
+            .take(21)
+            .runWith(gfs.write("/huge.jsonl.gz", WriteOptions.create()), nodes.system(0)));
+    open(1, "#files?path=/huge.jsonl.gz");
+    browser.awaitText("need more than 256 MB");
+    check("huge");
   }
 
   private void chains() throws IOException {
@@ -230,6 +324,9 @@ class PageInBrowserTest {
     browser.follow("Stage 1");
     browser.awaitElement(".track .bar");
     browser.awaitText("Jobs / CommonestWords / ", "stage 1 of 2");
+    browser.follow("CommonestWords");
+    browser.follow("/top");
+    browser.awaitText("times", "2 rows");
   }
 
   private void jobWithABackupAndALostWorker() throws Exception {

@@ -234,6 +234,11 @@ public record JobSubmission(
     }
 
     @Override
+    public Optional<String> outputForName() {
+      return Optional.of(output()).filter(path -> !path.startsWith(JobPaths.ROOT + "/"));
+    }
+
+    @Override
     public List<String> names(String path) {
       return await(files.names(path));
     }

@@ -114,7 +114,7 @@ public final class PipelineRun {
   }
 
   private Steps.Step run(Stage stage, String path, boolean single) throws InterruptedException {
-    StageJob job = new StageJob(plan, stage, path, done, single);
+    StageJob job = new StageJob(plan, stage, path, done, single, chain.backend().outputForName());
     Map<String, String> parameters = job.inherited(chain.parameters(), chain.backend().output());
     ListRun lists = ListRun.of(chain.parameters());
     if (lists != null) {

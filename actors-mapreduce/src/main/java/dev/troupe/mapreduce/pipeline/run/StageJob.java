@@ -46,10 +46,16 @@ import org.apache.pekko.annotation.InternalApi;
  * @param path of the serialized plan
  * @param done the earlier stages, by their numbers
  * @param single whether it gets one reduce task, though its plan asks for ranges or for none
+ * @param output the pipeline's, if the name of its last stage is to have it
  */
 @InternalApi
 public record StageJob(
-    Plan plan, Stage stage, String path, Map<Integer, Steps.Step> done, boolean single)
+    Plan plan,
+    Stage stage,
+    String path,
+    Map<Integer, Steps.Step> done,
+    boolean single,
+    Optional<String> output)
     implements Job {
 
   /** The counter of the rows that a stage has read. */
@@ -115,9 +121,9 @@ public record StageJob(
   }
 
   /** The job's parameters: the user's, where they make sense for this stage. */
-  Map<String, String> inherited(Parameters given, String output) {
+  Map<String, String> inherited(Parameters given, String target) {
     Map<String, String> all = new TreeMap<>(given.asMap());
-    all.put(PipelineStage.OUTPUT, output);
+    all.put(PipelineStage.OUTPUT, target);
     long buckets = BUCKETS_PER_REDUCER * given.get(REDUCERS, USUAL_REDUCERS);
     all.put(BucketJoin.BUCKETS, String.valueOf(Math.min(MOST_BUCKETS, buckets)));
     all.put(BroadcastJoin.LIMIT, String.valueOf(Task.quarterOfHeap(given)));
@@ -146,8 +152,16 @@ public record StageJob(
   public void define(JobBuilder job) {
     int count = plan.stages().size();
     job.name(
-            "%s, stage %s of %s: %s"
-                .formatted(plan.name(), stage.number(), count, stage.describe()))
+            "%s, stage %s of %s: %s%s"
+                .formatted(
+                    plan.name(),
+                    stage.number(),
+                    count,
+                    stage.describe(),
+                    output
+                        .filter(it -> stage.number() == count)
+                        .map(it -> ", to " + it)
+                        .orElse("")))
         .parameter(PipelineStage.NUMBER, String.valueOf(stage.number()))
         .sideFile(PLAN_FILE, path);
     for (BroadcastJoin join : stage.broadcasts()) {

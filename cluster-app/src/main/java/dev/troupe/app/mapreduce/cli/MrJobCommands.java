@@ -45,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -100,6 +101,19 @@ final class MrJobCommands {
     /** Called once; it may add to {@link #parameters} and {@link #files}. */
     abstract JobRequest request();
 
+    /** Empty if the request is run as one job. */
+    Optional<Chain> chainOf(JobRequest request, JobLoader loader) {
+      return loader.chain(request.job());
+    }
+
+    /** Whether an option makes sense only for a run that has an output. */
+    boolean needsOutput() {
+      return background
+          || mode != null
+          || key != null
+          || Stream.of(WriteMode.PARAMETER, JobKey.NAME).anyMatch(parameters::containsKey);
+    }
+
     JobRequest checkedRequest() {
       JobRequest request = request();
       if (mode != null) {
@@ -130,7 +144,9 @@ final class MrJobCommands {
         System.setOut(System.err); // for what the job's own code prints
       }
       try (JobLoader loader = loaderOf(request)) {
-        return told(warned(noted(LocalJob.run(request, loader, sideFiles(), parameters)), loader));
+        Optional<Chain> chain = chainOf(request, loader);
+        JobStatus ended = LocalJob.run(request, chain, loader, sideFiles(), parameters);
+        return told(warned(noted(ended), loader));
       } finally {
         System.setOut(stdout);
       }
@@ -176,10 +192,10 @@ final class MrJobCommands {
     }
 
     @Override
-    final int speak(JobClient client) throws IOException, InterruptedException {
+    int speak(JobClient client) throws IOException, InterruptedException {
       JobRequest request = resolved(checkedRequest(), client);
       try (JobLoader loader = loaderOf(request)) {
-        Optional<Chain> chain = loader.chain(request.job());
+        Optional<Chain> chain = chainOf(request, loader);
         if (!background) {
           parameters.putAll(new JobStart(client).unconfirmed(request, sideFiles(), parameters));
         }
@@ -298,7 +314,7 @@ final class MrJobCommands {
       return code;
     }
 
-    private int told(JobStatus job) throws IOException {
+    int told(JobStatus job) throws IOException {
       if (json) {
         print(JobJson.of(job));
       }

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -55,6 +56,9 @@ final class PageRoutes {
   /** Clients of GFS and of jobs wait much longer for a master, and a person should not. */
   private static final Duration LIMIT = Duration.ofSeconds(8);
 
+  /** For a {@link Panel.Content} to begin, which may have to start a JVM. */
+  private static final Duration CONTENT_LIMIT = Duration.ofSeconds(40);
+
   /** Reads under way, also those that the browser no longer waits for. */
   static final int MOST_READS = 256;
 
@@ -83,16 +87,19 @@ final class PageRoutes {
   private final boolean on;
   private final List<Panel> panels;
   private final List<Panel> onlyForUsers;
+  private final boolean tls;
   private final Shares reads = new Shares(MOST_READS, "requests of the page that may wait");
 
   /**
    * @param panels in the order of their tabs
    */
   PageRoutes(String node, boolean on, List<Panel> panels) {
-    this(node, on, panels, List.of());
+    this(node, on, panels, List.of(), false);
   }
 
-  private PageRoutes(String node, boolean on, List<Panel> panels, List<Panel> onlyForUsers) {
+  private PageRoutes(
+      String node, boolean on, List<Panel> panels, List<Panel> onlyForUsers, boolean tls) {
+    this.tls = tls;
     this.onlyForUsers = onlyForUsers;
     this.node = node;
     this.on = on;
@@ -105,11 +112,11 @@ final class PageRoutes {
    */
   static PageRoutes of(String node, SettingsReader settings, Panel cluster, List<Panel> services) {
     boolean auto = settings.optionalText(SETTING).equals(Optional.of("auto"));
-    boolean closed = auto && settings.tls().isPresent();
+    boolean tls = settings.tls().isPresent();
     List<Panel> panels = new ArrayList<>(List.of(cluster));
     panels.addAll(services);
     return new PageRoutes(
-        node, auto || settings.bool(SETTING), panels, closed ? services : List.of());
+        node, auto || settings.bool(SETTING), panels, auto && tls ? services : List.of(), tls);
   }
 
   /**
@@ -179,6 +186,8 @@ final class PageRoutes {
       return now(file(owner, name, path.group("type")));
     } else if (MembersHttp.isOfAnotherSite(request)) {
       return now(MembersHttp.notForWebPages());
+    } else if (panel.filter(it -> it.contents().containsKey(name)).isPresent()) {
+      return content(panel.get().contents().get(name), request);
     }
     Map<String, Panel.Data> data =
         panel
@@ -193,11 +202,20 @@ final class PageRoutes {
               + SETTING
               + " = on");
     }
-    // The port's own limit is shorter than the wait for the logs of a dead node.
-    request
-        .getHeader(TimeoutAccess.class)
-        .ifPresent(access -> access.timeoutAccess().updateTimeout(LIMIT.multipliedBy(2)));
-    return read(HttpLogins.user(request), data.get(name), request.getUri().query().toMap());
+    return read(
+        request,
+        LIMIT,
+        query -> data.get(name).read(query).thenApply(it -> json(StatusCodes.OK, it)));
+  }
+
+  /** {@code page = on} has only ever opened names and logs to the machine's other accounts. */
+  private CompletionStage<HttpResponse> content(Panel.Content content, HttpRequest request) {
+    Optional<Login> user = HttpLogins.user(request);
+    if (tls && user.isEmpty()) {
+      throw new NoSuchElementException(
+          "the page has no password, so a node with tls keeps the content of files off it; add a user with troupe users add");
+    }
+    return read(request, CONTENT_LIMIT, query -> content.answer(user, query));
   }
 
   private Panel panel(String name) {
@@ -231,17 +249,28 @@ final class PageRoutes {
   }
 
   private CompletionStage<HttpResponse> read(
-      Optional<Login> user, Panel.Data data, Map<String, String> query) {
+      HttpRequest request,
+      Duration limit,
+      Function<Map<String, String>, CompletionStage<HttpResponse>> answer) {
+    Map<String, String> query = request.getUri().query().toMap();
+    // The port's own limit is shorter than the wait for the logs of a dead node.
+    request
+        .getHeader(TimeoutAccess.class)
+        .ifPresent(access -> access.timeoutAccess().updateTimeout(limit.multipliedBy(2)));
     Shares.Holding turn = reads.open();
-    Optional<String> refusal = turn.hold(user, 1);
+    Optional<String> refusal = turn.hold(HttpLogins.user(request), 1);
     if (refusal.isPresent()) {
       throw new IllegalStateException("too many requests: " + refusal.get());
     }
+    String silence = "the cluster has not answered within " + limit.toSeconds() + " s";
     return now(query)
-        .thenCompose(data::read)
-        .whenComplete((json, failure) -> turn.close())
-        .thenApply(json -> json(StatusCodes.OK, json))
-        .orTimeout(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        .thenCompose(answer)
+        .whenComplete((response, failure) -> turn.close())
+        .copy()
+        .completeOnTimeout(
+            error(StatusCodes.SERVICE_UNAVAILABLE, silence),
+            limit.toMillis(),
+            TimeUnit.MILLISECONDS);
   }
 
   private static HttpResponse failed(Throwable failure) {
@@ -254,9 +283,9 @@ final class PageRoutes {
     } else if (cause instanceof NoSuchElementException) {
       return error(StatusCodes.NOT_FOUND, text);
     }
-    String silence = "the cluster has not answered within " + LIMIT.toSeconds() + " s";
     return error(
-        StatusCodes.SERVICE_UNAVAILABLE, cause instanceof TimeoutException ? silence : text);
+        StatusCodes.SERVICE_UNAVAILABLE,
+        cause instanceof TimeoutException ? "the cluster has not answered in time" : text);
   }
 
   private static NoSuchElementException missing() {

@@ -1,9 +1,11 @@
-// The tab Files: #files?path=/a is a folder or a file. `after` and `first` name a later part of it.
+// The tab Files: #files?path=/a is a folder or a file. `after` and `first` name a later part of it,
+// and `version` an earlier state of a table.
 
 import {
   h, badge, bytes, code, count, empty, heading, link, name, note, number, section, separated, table,
   tiles, time,
 } from '../view.js';
+import { content, contentOf, download } from './content.js';
 
 const last = path => path.slice(path.lastIndexOf('/') + 1);
 
@@ -65,12 +67,16 @@ function file({ path, kind, length, chunks, chunkSize, replication, modifiedMill
 
 export default async function (query, read) {
   const found = await read('path', query);
+  const isFolder = found.kind === 'folder';
+  const inside = found.above || query.after || query.first ? {} : await contentOf(query, read);
   return {
     title: last(found.path) || 'Files',
-    every: 5000,
+    every: inside.loading ? 300 : 5000,
     body: [
-      heading(breadcrumbs(found.path)),
-      found.kind === 'folder' ? folder(found, query.after) : file(found, Number(query.first ?? 0)),
+      heading(breadcrumbs(found.path), !isFolder && download(found.path)),
+      h('div', {}, content(inside, found, query.version)),
+      h('div', {}, (inside.table || inside.text) && h('h2', {}, isFolder ? 'Files' : 'File')),
+      isFolder ? folder(found, query.after) : file(found, Number(query.first ?? 0)),
     ],
   };
 }

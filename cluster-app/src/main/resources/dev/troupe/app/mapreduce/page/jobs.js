@@ -47,10 +47,14 @@ function pipelinePhase(latest) {
 
 const whole = stages => ({ accepted: stages[0].accepted, ended: stages.at(-1).ended });
 
+/** An output is there only once its job is done, and that of a chain's step goes with the chain. */
+const output = (job, path) => path && [' → ',
+  job.phase === 'done' && !path.startsWith('/.mapreduce/') ? link('files', { path }, name(path)) : name(path)];
+
 function jobRow(job) {
   return [
     [link('jobs', { job: job.job }, job.job),
-      h('small', { class: 'detail' }, name(job.name), ' → ', name(job.output))],
+      h('small', { class: 'detail' }, name(job.name), output(job, job.output))],
     phase(job), progress(job, 'map'), progress(job, 'reduce'), time(job.accepted), took(job, Date.now())];
 }
 
@@ -58,7 +62,8 @@ function pipelineRow(stages) {
   const latest = stages.at(-1);
   return [
     [pipelineLink(latest.stage),
-      h('small', { class: 'detail' }, `stage ${latest.stage.number} of ${latest.stage.count}: `, name(latest.stage.work))],
+      h('small', { class: 'detail' }, `stage ${latest.stage.number} of ${latest.stage.count}: `, name(latest.stage.work),
+        output(latest, latest.stage.output))],
     pipelinePhase(latest), progress(latest, 'map'), progress(latest, 'reduce'),
     time(stages[0].accepted), took(whole(stages), Date.now())];
 }
@@ -85,7 +90,7 @@ async function pipeline(id, read) {
     every: over ? ENDED : 1000,
     body: [
       heading(separated([link('jobs', {}, 'Jobs'), name(latest.stage.name)], ' / '), pipelinePhase(latest),
-        h('small', {}, `${count(latest.stage.count, 'stage')}, ${took(whole(stages), Date.now())}`)),
+        h('small', {}, `${count(latest.stage.count, 'stage')}, ${took(whole(stages), Date.now())}`, output(latest, latest.stage.output))),
       table(['Stage', 'Phase', 'Map', 'Reduce', '#Rows in', '#Rows out', '#Time'], stages.map(stageRow)),
       failure(latest),
     ],
@@ -189,8 +194,7 @@ function jobBody(job, history, found, ownSteps) {
     heading(separated([link('jobs', {}, 'Jobs'), parent, job.job].filter(Boolean), ' / '),
       phase(job),
       // A stage's output is gone when its pipeline ends.
-      h('small', {}, name(job.name), !parent && [' → ',
-        job.phase === 'done' ? link('files', { path: job.output }, name(job.output)) : name(job.output)])),
+      h('small', {}, name(job.name), !parent && output(job, job.output))),
     tiles(phaseTile(job, 'Map tasks', 'map'), phaseTile(job, 'Reduce tasks', 'reduce'),
       ['Time', took(job, history.now ?? Date.now()), 'accepted ', time(job.accepted)],
       ['Workers', number(job.workers), count(job.failures, 'failed attempt')]),

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -74,12 +75,25 @@ class PageRoutesTest {
     }
     Config config = ConfigFactory.parseMap(given).withFallback(ConfigFactory.defaultReference());
     Panel cluster = panels.get(1);
-    Panel jobs = new Panel("jobs", "Jobs", PageRoutes.class, cluster.data());
+    Panel.Content stored =
+        (user, query) -> CompletableFuture.completedFuture(HttpResponse.create());
+    Panel jobs =
+        new Panel(
+            "jobs",
+            "Jobs",
+            PageRoutes.class,
+            cluster.data(),
+            Optional.empty(),
+            Map.of("stored", stored));
     page = PageRoutes.of("n1", new SettingsReader(config), cluster, List.of(jobs));
 
     body(get("/page/cluster/echo?a=shown"), ofCluster);
     assertThat(body(get("/page/jobs/echo?a=shown"), ofService))
         .contains(ofService == 200 ? "shown" : "troupe.node.page");
+    body(get("/page/jobs/stored"), tls ? 404 : ofService);
+    HttpRequest foreign =
+        get("/page/jobs/stored").addHeader(RawHeader.create("Sec-Fetch-Site", "same-site"));
+    body(foreign, ofCluster == 200 ? 403 : 404);
   }
 
   @ParameterizedTest

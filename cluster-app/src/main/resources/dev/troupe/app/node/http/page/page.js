@@ -1,7 +1,7 @@
 // The frame: shows the panel that the address names, as in #jobs?job=ID, and renews it.
 //
 // A panel is a module whose default export is `async (query, read) => view`. `query` has the
-// address's parameters, and `read(key, parameters)` fetches the panel's data. The view is
+// address's parameters, and `read(key, parameters, millis)` fetches the panel's data. The view is
 // {title, body, every}: `body` is a list of elements, and `every` the milliseconds until the next
 // call, by default 2000.
 
@@ -15,12 +15,12 @@ const trouble = document.getElementById('trouble');
 let frame; // the node's name, and its panels
 let visit; // is aborted when the address changes
 
-async function fetchJson(path, parameters, signal) {
+async function fetchJson(path, parameters, signal, millis = TIME_LIMIT) {
   let response, json;
   try {
     // With the origin, because a browser refuses a relative address if the page's own has a login.
     response = await fetch(`${location.origin}/page/${path}?${new URLSearchParams(parameters)}`, {
-      signal: AbortSignal.any([signal, AbortSignal.timeout(TIME_LIMIT)]),
+      signal: AbortSignal.any([signal, AbortSignal.timeout(millis)]),
     });
     json = await response.json();
   } catch {
@@ -83,7 +83,7 @@ async function draw(name, query, signal) {
     throw Object.assign(new Error(why), { lasting: true });
   }
   const panel = await load(name);
-  return panel(query, (key, parameters) => fetchJson(`${name}/${key}`, parameters, signal));
+  return panel(query, (key, parameters, millis) => fetchJson(`${name}/${key}`, parameters, signal, millis));
 }
 
 function showFailure(error, shownAt, name) {

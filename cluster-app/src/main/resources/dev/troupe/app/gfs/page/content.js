@@ -1,0 +1,71 @@
+// The content of a file or folder: a table's first rows and versions, or a text's beginning.
+
+import { h, badge, bytes, code, count, link, name, note, notice, number, section, styles, table, time } from '../view.js';
+
+await styles('/page/files/content.css');
+
+/** A little above the node's own limit. */
+const TIME_LIMIT = 45000;
+
+/** A table costs the node a JVM, so it is read once for each visit, and the rest does not wait. */
+let latest = {};
+
+export async function contentOf(query, read) {
+  if (latest.query !== query) {
+    const own = (latest = { query, found: { loading: true } });
+    own.asked = read('head', query, TIME_LIMIT)
+      .catch(error => ({ failure: error.message }))
+      .then(found => Object.assign(own, { found }));
+  }
+  const own = latest;
+  await Promise.race([own.asked, new Promise(later => setTimeout(later, 300))]);
+  return own.found;
+}
+
+export const download = path => h('a', {
+  class: 'download', download: '', href: `${location.origin}/page/files/download?${new URLSearchParams({ path })}`,
+}, 'Download');
+
+const isNumber = type => /^(Integer|Long|Float|Double|BigDecimal)$/.test(type);
+
+function rows({ columns, rows, allColumns, more }, version) {
+  const title = version ? `Rows of version ${version}` : 'Rows';
+  if (columns.length === 0) return section(title, note('The table has no rows.'));
+  const kind = i => isNumber(columns[i].type) && 'number';
+  return section(title,
+    h('div', { class: 'rows', tabindex: 0 }, h('table', {},
+      h('thead', {}, h('tr', {}, columns.map((it, i) =>
+        h('th', { class: kind(i) }, h('b', {}, name(it.name)), h('small', { class: 'detail' }, name(it.type)))))),
+      h('tbody', {}, rows.map(row => h('tr', {}, row.map((cell, i) =>
+        h('td', { class: kind(i) }, cell === null ? h('i', { class: 'missing' }, 'null') : name(cell)))))))),
+    note(more ? `The first ${rows.length} rows` : count(rows.length, 'row'),
+      allColumns > columns.length && `, and ${columns.length} of ${number(allColumns)} columns`, '. ',
+      more && [code('troupe gfs head -n 1000'), ' shows more.']));
+}
+
+function versions(all, path, shown = all[0].number) {
+  return section('Versions', table(['Version', 'Operation', '#Time'], all.map(it => [
+    [link('files', { path, version: it.number }, `Version ${it.number}`), it.number === shown && [' ', badge('shown', 'busy')]],
+    name(it.operation), !Number.isNaN(+new Date(it.millis)) && time(it.millis)])));
+}
+
+function text(found, path) {
+  const other = found.file !== path && link('files', { path: found.file }, name(found.file.split('/').at(-1)));
+  return section(other ? ['Text of ', other] : 'Text',
+    h('pre', { tabindex: 0 }, found.text),
+    found.more && note(`The first ${bytes(found.bytes)}.`));
+}
+
+export function content(found, { path, length }, version) {
+  if (found.loading) return note('Reading the content…');
+  if (found.failure) return notice('warn', `No content: ${found.failure}.`);
+  if (found.table) {
+    const all = found.table.versions;
+    return all.length === 0 ? rows(found.table) : [rows(found.table, version), versions(all, path, version)];
+  }
+  return [
+    found.trouble && notice('warn', 'No rows: ', name(found.trouble)),
+    found.text ? text(found, path)
+      : found.file === path && length > 0 && !found.trouble && note('The file is neither text nor a table.'),
+  ];
+}
