@@ -1,5 +1,6 @@
 """A seeded month of nightly loads to a plain table and one of Delta Lake, beside a list of their rows."""
-import collections, decimal, os, random, shutil, subprocess, time
+import collections, decimal, json, os, random, shutil, subprocess, time
+from concurrent.futures import ThreadPoolExecutor
 import duckdb
 import peers
 from peers import attempt, opened, rows, troupe, upload
@@ -19,11 +20,14 @@ class Month:
         return ['mr', 'convert', '--to', self.kind, '--mode', mode, *more, source, self.table]
 
     def load(self, *words):
+        self.run(*self.words(*words))
+
+    def run(self, *words):
         """Now and then the command or the node is killed, and the command repeated."""
         fault = self.draw.choice(['command', 'node'] + [None] * 8)
         if fault:
             self.counts['kills of the ' + fault] += 1
-            command = subprocess.Popen([os.environ['TROUPE'], *self.words(*words)],
+            command = subprocess.Popen([os.environ['TROUPE'], *words],
                                        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
             time.sleep(self.draw.uniform(0.5, 3))
             command.kill()
@@ -31,15 +35,17 @@ class Month:
             if fault == 'node':
                 peers.kill_and_start()
             peers.await_jobs()
-        troupe(*self.words(*words))
+        troupe(*words)
 
-    def night(self, path, empty=()):
+    def night(self, path, empty=(), ids=()):
         """Uploads new rows."""
         apps = self.draw.sample(APPS, 2)
         new = [{name: None if name in empty else self.draw.choice(apps) if name == 'app'
                 else next(peers.numbers) if name == 'id' else decimal.Decimal(self.draw.choice(['9.5', '10', '0.25']))
                 for name in self.columns} for _ in range(4)]
         new[0].update({name: decimal.Decimal('9.5') for name in self.columns[2:] if name not in empty})
+        for row, old in zip(new, ids):
+            row['id'] = old
         upload(path, ''.join(','.join(str('' if value is None else value) for value in line) + '\n'
                              for line in [self.columns] + [row.values() for row in new]))
         return new
@@ -75,16 +81,65 @@ class Month:
     def merge(self, key):
         self.load('replace-all', self.table)
 
+    def table_says(self, *words):
+        return json.loads(troupe('table', *words, '--json', self.table))
+
+    def beside_append(self, key, *words):
+        """A second writer appends meanwhile. A command that finds her has changed nothing, and is repeated."""
+        path = f'{self.table}-in/{key}-beside.csv'
+        self.rows += self.night(path)
+        with ThreadPoolExecutor(1) as pool:
+            rival = pool.submit(troupe, *self.words('append', path))
+            time.sleep(self.draw.uniform(0, 1.5))
+            done = attempt('table', *words, self.table)
+            rival.result()
+        if done.returncode:
+            assert 'another writer' in done.stderr and words[0] != 'compact', done
+            self.counts['conflicts'] += 1
+            self.run('table', *words, self.table)
+
+    def change(self, key, *words):
+        if self.draw.random() < 0.5:
+            self.beside_append(key, *words)
+        else:
+            self.run('table', *words, self.table)
+
+    def delete(self, key):
+        gone = self.draw.sample(self.rows, 2)
+        self.change(key, 'delete', *(f"--where=id={row['id']}" for row in gone))
+        self.rows = [row for row in self.rows if row not in gone]
+
+    def upsert(self, key):
+        path = f'{self.table}-in/{key}.csv'
+        ids = [row['id'] for row in self.draw.sample(self.rows, 2)]
+        new = self.night(path, ids=ids)
+        self.change(key, 'upsert', '--by', 'id', path)
+        self.rows = [row for row in self.rows if row['id'] not in ids] + new
+
+    def compact(self, key):
+        self.change(key, 'compact')
+        self.run('table', 'vacuum', '--retain', '0h', '--force', self.table)
+
+    def restore(self, key):
+        if self.kind == 'delta':
+            before, then = list(self.rows), self.table_says('history')['versions'][0]
+            self.delete(key)
+            self.run('table', 'restore', *self.draw.choice([('--to-version', str(then['version'])), ('--to-time', then['time'])]),
+                     self.table)
+            self.rows = before
+        assert self.table_says('describe')['rows'] == len(self.rows)
+
     def repeat(self, key):
-        """It changes nothing. It succeeds if its rows are all there, and fails if one of them is gone."""
+        """It changes nothing. It fails if one of its rows is gone, and succeeds unless its files may have been changed."""
         key = self.draw.choice(sorted(self.keyed))
         path, new, more = self.keyed[key]
         if self.draw.random() < 0.5:
             attempt('gfs', 'rm', path)
         done = attempt(*self.words('append', path, '--key', self.table + key, *more))
         present = all(row in self.rows for row in new)
-        assert (done.returncode == 0) == present and (present or 'new key' in done.stderr), (key, present, done)
-        self.counts['refused repeats'] += not present
+        in_doubt = any(self.counts[work] for work in ('delete', 'upsert', 'compact', 'restore'))
+        assert present if done.returncode == 0 else 'new key' in done.stderr and (in_doubt or not present), (key, present, done)
+        self.counts['refused repeats'] += done.returncode != 0
 
     def found(self):
         if self.kind == 'delta':
@@ -99,7 +154,8 @@ class Month:
             return rows({name: value for name, value in row.items() if value is not None} for row in table)
 
         self.append('0', '-D', 'output.folders-by=app', '--type', 'app=string')
-        kinds = [self.append, self.append, self.new_column, self.correction, self.rollback, self.merge, self.repeat, self.repeat]
+        kinds = [self.append, self.delete, self.upsert, self.compact, self.restore, self.repeat, self.append, self.new_column,
+                 self.correction, self.rollback, self.merge, self.repeat]
         plan = [kinds[night % len(kinds)] for night in range(1, nights)]
         self.draw.shuffle(plan)
         for night, work in enumerate(plan, 1):

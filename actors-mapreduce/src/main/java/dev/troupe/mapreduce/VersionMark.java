@@ -52,6 +52,9 @@ public final class VersionMark {
 
   private static final String USERS = "(" + USERS_NEED_UPGRADE + ") ";
 
+  /** Stands before the output of a job that changes a table, so that c132f717 refuses it too. */
+  private static final String UPKEEP = "(" + JobFormat.TABLES_NEED_UPGRADE + ") ";
+
   private VersionMark() {}
 
   /** Whether a registry of fd3f04f6 refuses the job. */
@@ -61,13 +64,15 @@ public final class VersionMark {
 
   /** An older registry would run a user's job with all rights. */
   static JobSpec addIfNeeded(String job, JobSpec spec) {
-    return JobOwner.of(job).isPresent()
+    return JobOwner.of(job).isPresent() && !JobFormat.needsTables(spec)
         ? spec.withOutputFolder(USERS + spec.outputFolder())
         : addIfNeeded(spec);
   }
 
   static JobSpec addIfNeeded(JobSpec spec) {
-    if (ChainJob.is(spec) || JobKey.of(spec).isPresent()) {
+    if (JobFormat.needsTables(spec)) {
+      return spec.withOutputFolder(UPKEEP + spec.outputFolder());
+    } else if (ChainJob.is(spec) || JobKey.of(spec).isPresent()) {
       return spec.withOutputFolder(BACKGROUND + spec.outputFolder());
     } else if (PipelineStage.is(spec)) {
       return spec.withOutputFolder(STAGE + spec.outputFolder());
@@ -84,6 +89,7 @@ public final class VersionMark {
   /** An older registry's refusal of a stage, without its words about a wrong path. */
   static String plainRefusal(String text) {
     return Stream.of(
+            JobFormat.TABLES_NEED_UPGRADE,
             USERS_NEED_UPGRADE,
             BACKGROUND_NEEDS_UPGRADE,
             PIPELINES_NEED_UPGRADE,
@@ -94,7 +100,7 @@ public final class VersionMark {
   }
 
   public static JobSpec remove(JobSpec spec) {
-    for (String mark : List.of(USERS, BACKGROUND, STAGE, MODES, TABLES)) {
+    for (String mark : List.of(UPKEEP, USERS, BACKGROUND, STAGE, MODES, TABLES)) {
       if (spec.outputFolder().startsWith(mark)) {
         return spec.withOutputFolder(spec.outputFolder().substring(mark.length()));
       }

@@ -77,7 +77,8 @@ public final class ChainOutput {
   private TableWrite writtenBy(Optional<JobSpec> writer) {
     Map<String, String> all = new TreeMap<>(write.parameters());
     writer.ifPresent(job -> all.putAll(job.parameters()));
-    return new TableWrite(write.table(), write.folder(), write.inputs(), all, writer);
+    return new TableWrite(
+        write.table(), write.folder(), write.inputs(), all, writer, write.rewrite());
   }
 
   /**
@@ -101,6 +102,11 @@ public final class ChainOutput {
     return !await(commit().begun(begunPath())).isRepeat();
   }
 
+  /** Makes the commit replace files. The last call counts. */
+  public void rewrite(Rewrite rewrite) {
+    write = write.rewriting(Optional.of(rewrite));
+  }
+
   /** Refuses a step that asks for what only the whole chain can get. */
   public void check(JobSpec step) {
     WriteMode mode = WriteMode.of(step.parameters());
@@ -121,7 +127,7 @@ public final class ChainOutput {
   public void commit(String step) {
     if (write.isNewFolder()) {
       await(files.move(step, write.table(), false));
-    } else {
+    } else if (write.rewrite().filter(Rewrite::isEmpty).isEmpty()) {
       notes = await(commit().commit(begunPath(), step));
     }
   }

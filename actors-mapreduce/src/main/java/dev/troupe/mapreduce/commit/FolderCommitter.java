@@ -6,6 +6,8 @@ import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.key.EarlierRun;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +97,7 @@ final class FolderCommitter implements TableCommitter {
   /**
    * A run's effect on the table.
    *
-   * @param replaced its folders that go
+   * @param replaced its folders that go, or the files of a {@link Rewrite}
    */
   private record Change(List<String> replaced, Map<String, Long> notes) {}
 
@@ -116,10 +118,27 @@ final class FolderCommitter implements TableCommitter {
                     ours.map(TableModel::layout)))
         .thenCompose(
             change ->
-                new KeyFolders(files, write)
-                    .stage(table, parts, change.replaced())
+                stageKeys(new KeyFolders(files, write), table, parts, change)
                     .thenCompose(keys -> merge(files, write, table, parts, keys))
                     .thenApply(merged -> merged ? Optional.of(change.notes()) : Optional.empty()));
+  }
+
+  private static CompletionStage<KeyFolders.Upkeep> stageKeys(
+      KeyFolders keys, TableFiles table, TableFiles parts, Change change) {
+    return keys.write().rewrite().isPresent()
+        ? keys.stageRewrite(table, parts, change.replaced())
+        : keys.stage(table, parts, change.replaced());
+  }
+
+  /** The files that go, each with a slash before it. */
+  private static List<String> rewritten(Rewrite rewrite, TableFiles table) {
+    Map<String, String> paths = new HashMap<>();
+    table.all().forEach(file -> paths.put(TableFiles.identity(file), file.path()));
+    rewrite.checkAgainst("", paths, rewrite.filter()::excludesFolder);
+    return rewrite.removed().stream()
+        .map(file -> paths.get(file).substring(table.root().length()))
+        .sorted()
+        .toList();
   }
 
   private static Change decide(
@@ -132,12 +151,18 @@ final class FolderCommitter implements TableCommitter {
     Optional<LayoutCheck> check =
         theirs.filter(both -> ours.isPresent()).map(layout -> new LayoutCheck(write, layout));
     SortedMap<String, String> now = table.digests();
+    Set<String> strings = check.map(it -> it.strings(ours.orElseThrow())).orElse(Set.of());
+    if (write.rewrite().isPresent()) {
+      List<String> gone = rewritten(write.rewrite().get(), table);
+      check.ifPresent(it -> it.check(ours.orElseThrow()));
+      // A key in a folder of another spelling was not found, and would be there twice.
+      Set<String> newFolders = new HashSet<>(parts.digests().keySet());
+      newFolders.removeAll(now.keySet());
+      var unused = ReplaceRules.withOtherSpellings(write, now.keySet(), newFolders, strings);
+      return new Change(gone, Map.of());
+    }
     List<String> replaced =
-        ReplaceRules.replaced(
-            write,
-            now.keySet(),
-            parts.digests().keySet(),
-            check.map(it -> it.strings(ours.orElseThrow())).orElse(Set.of()));
+        ReplaceRules.replaced(write, now.keySet(), parts.digests().keySet(), strings);
     ReplaceRules.checkUnchanged(write, replaced, TableFiles.digestsOf(state), now);
     if (check.isPresent() && !write.mode().keepsRows()) {
       return new Change(replaced, CommitNotes.changes(theirs.orElseThrow(), ours.orElseThrow()));

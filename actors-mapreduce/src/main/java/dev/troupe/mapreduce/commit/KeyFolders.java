@@ -100,6 +100,23 @@ record KeyFolders(JobFiles files, TableWrite write) {
                     : copied().thenCompose(input -> upkeep(table, parts, replaced, input)));
   }
 
+  /**
+   * Likewise for a {@link Rewrite} of these files. The records follow only rows that stay as they
+   * are.
+   */
+  CompletionStage<Upkeep> stageRewrite(TableFiles table, TableFiles parts, List<String> gone) {
+    if (write.rewrite().orElseThrow().changesRows()) {
+      return completedStage(new Upkeep(gone, List.of()));
+    }
+    return records(write.table())
+        .thenCompose(
+            records -> upkeep(table, parts, "", records, false, Set.copyOf(gone)::contains))
+        .thenApply(
+            keys ->
+                new Upkeep(
+                    Stream.concat(gone.stream(), keys.replaced().stream()).toList(), List.of()));
+  }
+
   private CompletionStage<List<Done>> make(String folder, List<String> records) {
     return Batches.flatMap(
         records, record -> files.makeFolder(folder + "/" + record).thenApply(List::of));

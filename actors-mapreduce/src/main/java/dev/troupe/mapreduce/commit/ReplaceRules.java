@@ -53,6 +53,12 @@ final class ReplaceRules {
     } else if (written.contains("")) {
       throw noFolders();
     }
+    return withOtherSpellings(write, there, written, strings);
+  }
+
+  /** The written folders, and the table's that have their values. Refuses one that only may. */
+  static List<String> withOtherSpellings(
+      TableWrite write, Set<String> there, Set<String> written, Set<String> strings) {
     Set<Map<String, String>> values = new HashSet<>();
     Map<List<String>, String> alike = new HashMap<>();
     for (String folder : written) {

@@ -6,6 +6,8 @@ import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
@@ -13,6 +15,7 @@ import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnLists;
 import dev.troupe.mapreduce.task.table.OutputColumns;
 import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.net.users.User;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +31,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param table the output's path
  * @param folder the run's own, which is deleted when it has ended
  * @param writer the job that writes the rows; unknown for a chain that picks its result at the end
+ * @param rewrite only a chain that commits in the process that has started it has one
  */
 @InternalApi
 public record TableWrite(
@@ -35,7 +39,17 @@ public record TableWrite(
     String folder,
     List<String> inputs,
     Map<String, String> parameters,
-    Optional<JobSpec> writer) {
+    Optional<JobSpec> writer,
+    Optional<Rewrite> rewrite) {
+
+  public TableWrite(
+      String table,
+      String folder,
+      List<String> inputs,
+      Map<String, String> parameters,
+      Optional<JobSpec> writer) {
+    this(table, folder, inputs, parameters, writer, Optional.empty());
+  }
 
   /** The user's name for the work, which takes effect once under it. */
   public static final String KEY = "job.key";
@@ -137,7 +151,18 @@ public record TableWrite(
         folder,
         inputs,
         joined(parameters, more),
-        writer.map(job -> job.withParameters(joined(job.parameters(), more))));
+        writer.map(job -> job.withParameters(joined(job.parameters(), more))),
+        rewrite);
+  }
+
+  public TableWrite rewriting(Optional<Rewrite> files) {
+    return new TableWrite(table, folder, inputs, parameters, writer, files);
+  }
+
+  /** The user whose run has this folder; empty for an administrator. */
+  public static Optional<String> ownerOf(String folder) {
+    return JobOwner.of(ChainJob.owner(folder.substring(folder.lastIndexOf('/') + 1)))
+        .map(User::nameIn);
   }
 
   private static Map<String, String> joined(Map<String, String> some, Map<String, String> more) {

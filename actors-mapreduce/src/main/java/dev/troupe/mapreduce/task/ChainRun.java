@@ -10,7 +10,9 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.commit.CommitNotes;
+import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.commit.TableCommit;
+import dev.troupe.mapreduce.pipeline.operator.Step;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import java.util.HashMap;
@@ -51,6 +53,12 @@ public final class ChainRun implements Steps {
     /** The {@link CommitNotes}, after {@link #commit}. */
     default Map<String, Long> commitNotes() {
       return Map.of();
+    }
+
+    /** Makes {@link #commit} replace files of the output. */
+    default void rewrite(Rewrite rewrite) {
+      throw new InvalidJobException(
+          "only a command that waits for a cluster can change a table in place");
     }
 
     /** The file that stands for the columns of an output that exists. */

@@ -323,7 +323,13 @@ public final class JobClasses {
       return RowReader.of(
           rowType(),
           TableInput.open(
-              map, piece, logged.map(LoggedFile::mapping).orElse(ColumnMapping.NONE), bad),
+              map,
+              piece,
+              logged
+                  .map(LoggedFile::mapping)
+                  .or(() -> LoggedFiles.foreseenMapping(task, path))
+                  .orElse(ColumnMapping.NONE),
+              bad),
           path,
           logged,
           parameters,

@@ -23,7 +23,8 @@ public final class JobFormat {
   public static final int PIPELINES = 4;
 
   /**
-   * A worker reports it if it knows deletion vectors and column mapping, which c132f717 does not.
+   * A worker reports it if it knows deletion vectors, column mapping and the jobs of {@code troupe
+   * table}, which c132f717 does not.
    */
   public static final int TABLES = 5;
 
@@ -34,7 +35,7 @@ public final class JobFormat {
 
   /** Why such a job is refused. */
   public static final String TABLES_NEED_UPGRADE =
-      "this work on a table needs a newer version of Troupe on the workers: finish the upgrade, and run it again";
+      "this work on a table needs a newer version of Troupe on the cluster's nodes: finish the upgrade, and run it again";
 
   /** The parameter by which a job says that only workers of that format may run it. */
   public static final String NEEDS = "job.needs-format";

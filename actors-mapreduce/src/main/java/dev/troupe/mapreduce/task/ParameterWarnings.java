@@ -64,7 +64,7 @@ final class ParameterWarnings {
   /** Set by Troupe itself, or followed by a name of the user's. */
   private static final Pattern OPEN =
       Pattern.compile(
-          "job\\.(output|file|folder|library|mapper|input|group|join|needs|convert|stage|chain|key)[.-].*|output\\.type\\..*|stream\\.env\\..*");
+          "job\\.(output|file|folder|library|mapper|input|group|join|needs|convert|stage|chain|key|table)[.-].*|output\\.type\\..*|stream\\.env\\..*");
 
   private static final Pattern OUR_GROUP = Pattern.compile("(job|csv|input|output|record)\\..*");
   private static final Pattern RESERVED =

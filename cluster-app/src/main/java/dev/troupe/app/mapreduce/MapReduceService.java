@@ -30,7 +30,7 @@ import java.util.Optional;
     pinSetting = "troupe.mapreduce.registry-node",
     processorsSetting = "troupe.mapreduce.slots",
     settings = "mapreduce",
-    commands = "dev.troupe.app.mapreduce.cli.MrCommand$All",
+    commands = {"dev.troupe.app.mapreduce.cli.MrCommand$All", "dev.troupe.app.table.TableCommand"},
     simulations = "dev.troupe.app.mapreduce.cli.SimMapReduceCommand",
     withoutBackup = "its jobs and their history are in no backup; their output is in gfs")
 public final class MapReduceService implements DeclaredService {

@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.cluster.driver.DriverTask;
 import dev.troupe.mapreduce.commit.ChainOutput;
+import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.leftover.FolderLease;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
@@ -272,6 +273,11 @@ public record JobSubmission(
     @Override
     public Map<String, Long> commitNotes() {
       return table.notes();
+    }
+
+    @Override
+    public void rewrite(Rewrite rewrite) {
+      table.rewrite(rewrite);
     }
 
     @Override

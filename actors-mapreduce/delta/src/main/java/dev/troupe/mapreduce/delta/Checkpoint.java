@@ -4,31 +4,31 @@ import static dev.troupe.mapreduce.task.table.Column.Kind.BOOLEAN;
 import static dev.troupe.mapreduce.task.table.Column.Kind.INT;
 import static dev.troupe.mapreduce.task.table.Column.Kind.LONG;
 import static dev.troupe.mapreduce.task.table.Column.Kind.STRING;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.formats.parquet.ParquetFormat;
+import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.RowWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.pekko.Done;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Writes a snapshot as a classic checkpoint, which every table allows ("Checkpoint Schema"). */
 final class Checkpoint {
 
   private static final String INTERVAL = "delta.checkpointInterval";
-  private static final String RETENTION = "delta.deletedFileRetentionDuration";
-  private static final Pattern PERIOD =
-      Pattern.compile("(?i)(?:interval +)?(\\d{1,6}) +(hour|day|week)s?");
+  private static final Logger LOG = LoggerFactory.getLogger(Checkpoint.class);
 
   private static final List<Column> COLUMNS =
       List.of(
@@ -112,8 +112,29 @@ final class Checkpoint {
         && !properties.textOr("delta.checkpoint.writeStatsAsJson", "").equalsIgnoreCase("false");
   }
 
+  /**
+   * Follows the commit of the version after this snapshot, which it advances. That has taken
+   * effect, so a failure only leaves the checkpoint to the next writer.
+   */
+  static CompletionStage<Done> ifDue(
+      JobFiles files, Snapshot table, LogSegment.Listing before, long millis) {
+    long last = before.checkpoints().isEmpty() ? 0 : before.checkpoints().lastKey();
+    if (!table.exists() || !isDue(table, table.version() + 1 - last)) {
+      return completedFuture(Done.getInstance());
+    }
+    LogFiles log = new LogFiles(LogSource.of(files), table.table);
+    return log.list()
+        .thenCompose(listing -> log.advance(table, listing))
+        .thenCompose(now -> write(files, now, millis))
+        .exceptionally(
+            failure -> {
+              LOG.warn("{} got no checkpoint: {}", table.table, JobFilesException.text(failure));
+              return Done.getInstance();
+            });
+  }
+
   static CompletionStage<Done> write(JobFiles files, Snapshot table, long millis) {
-    Features.checkWriter(table, false);
+    Features.checkProtocol(table);
     long expired = expiredBefore(table, millis);
     List<Collection<Action>> actions =
         List.of(
@@ -138,13 +159,9 @@ final class Checkpoint {
 
   /** A vacuum keeps the files of tombstones, so none goes by a period that we cannot read. */
   private static long expiredBefore(Snapshot table, long millis) {
-    Matcher period = PERIOD.matcher(table.properties().textOr(RETENTION, "1 week").strip());
-    if (!period.matches()) {
-      return Long.MIN_VALUE;
-    }
-    String unit = period.group(2);
-    long hours = unit.equalsIgnoreCase("hour") ? 1 : unit.equalsIgnoreCase("day") ? 24 : 7 * 24;
-    return millis - Duration.ofHours(hours * Long.parseLong(period.group(1))).toMillis();
+    return VacuumRules.fileRetention(table.properties())
+        .map(time -> millis - time.toMillis())
+        .orElse(Long.MIN_VALUE);
   }
 
   /** Takes the actions of each column. */

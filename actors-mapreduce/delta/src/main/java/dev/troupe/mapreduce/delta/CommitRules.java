@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.FitRules;
+import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.Unconfirmed;
@@ -109,7 +110,10 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     if (table.exists() && write.mode() == WriteMode.FAIL) {
       throw new InvalidJobException(TableCommit.exists(write.table()));
     } else if (table.exists()) {
-      Features.checkWriter(table, write.mode() != WriteMode.APPEND);
+      Features.checkWriter(
+          table,
+          write.mode() != WriteMode.APPEND
+              || write.rewrite().filter(Rewrite::changesRows).isPresent());
     }
   }
 
@@ -184,7 +188,9 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
 
   /** Tells the files that the run replaces. A {@code remove} need not name its partition. */
   Predicate<Action> replaced(Parts parts) {
-    if (!table.exists() || write.mode() != WriteMode.REPLACE_FOLDERS) {
+    if (write.rewrite().isPresent()) {
+      return file -> write.rewrite().get().removed().contains(table.key(file));
+    } else if (!table.exists() || write.mode() != WriteMode.REPLACE_FOLDERS) {
       return file -> write.mode() == WriteMode.REPLACE_ALL;
     }
     PartitionValues values = new PartitionValues(table, new Parameters(write.parameters()));
@@ -200,6 +206,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
   /** The lines of the next entry of the log. */
   List<Action> entry(Parts parts, long millis) {
     checkTable();
+    write.rewrite().ifPresent(this::checkRewrite);
     if (parts.shape().isEmpty() && !table.exists()) {
       throw new InvalidJobException(
           "the run has no rows, so it cannot tell the columns of the new table " + write.table());
@@ -215,6 +222,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
         .forEach(
             file ->
                 lines.add(Action.of("remove", removal(file, millis).with("dataChange", !merges))));
+    Map<List<String>, Action> spellings = rewrittenPartitions(parts);
     Statistics statistics =
         new Statistics(after, table.mapping(), table.exists() ? table.properties() : Action.of());
     parts
@@ -224,8 +232,19 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
                 lines.add(
                     Action.of(
                         "add",
-                        addition(parts, part, statistics, millis).with("dataChange", !merges))));
+                        addition(parts, part, spellings, statistics, millis)
+                            .with("dataChange", !merges))));
     return lines;
+  }
+
+  private void checkRewrite(Rewrite rewrite) {
+    Map<String, Action> files = new HashMap<>();
+    table.files().forEach(file -> files.put(table.key(file), file));
+    PartitionValues values = new PartitionValues(table, new Parameters(write.parameters()));
+    rewrite.checkAgainst(
+        table.definition(),
+        files,
+        file -> rewrite.filter().excludesPartition(table.shape().columns(), values.of(file)));
   }
 
   private TableShape after(Parts parts) {
@@ -270,6 +289,9 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
 
   /** Whether only the files change. Streaming readers pass over such a version. */
   private boolean isMerge(TableShape after) {
+    if (write.rewrite().isPresent()) {
+      return !write.rewrite().get().changesRows();
+    }
     return copiedVersion().equals(Optional.of(table.version()))
         && asStored(after).equals(asStored(table.shape()));
   }
@@ -280,6 +302,13 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
   }
 
   private Action provenance(boolean merges, long millis) {
+    if (write.rewrite().isPresent()) {
+      Map<String, String> metrics = new TreeMap<>();
+      write.rewrite().get().metrics().forEach((name, count) -> metrics.put(name, count.toString()));
+      return LogEntry.provenance(
+              write.folder(), write.rewrite().get().operation().name(), Map.of(), millis)
+          .with("operationMetrics", metrics);
+    }
     String mode =
         switch (write.mode()) {
           case FAIL -> "ErrorIfExists";
@@ -291,15 +320,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     Optional.ofNullable(write.parameters().get(Unconfirmed.PARAMETER))
         .ifPresent(command -> parameters.put(RunHistory.COMMAND, command));
     // A job may have read the table, so it never claims to be a blind append.
-    return Action.of(
-        "timestamp",
-        millis,
-        "operation",
-        merges ? "OPTIMIZE" : "WRITE",
-        "operationParameters",
-        parameters,
-        "engineInfo",
-        "Troupe");
+    return LogEntry.provenance(write.folder(), merges ? "OPTIMIZE" : "WRITE", parameters, millis);
   }
 
   /** The protocol and the metadata, where they change. */
@@ -365,11 +386,39 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
         : removal;
   }
 
-  private Action addition(Parts parts, Parts.Part part, Statistics statistics, long millis) {
+  /**
+   * Rewritten rows keep their partition's texts, since a time without a zone means what its reader
+   * says.
+   */
+  private Map<List<String>, Action> rewrittenPartitions(Parts parts) {
+    Map<List<String>, Action> texts = new HashMap<>();
+    if (write.rewrite().isPresent()) {
+      PartitionValues values = new PartitionValues(table, new Parameters(write.parameters()));
+      table.files().stream()
+          .filter(replaced(parts))
+          .forEach(
+              file ->
+                  texts.put(
+                      Partitions.key(table.shape().partitionedBy(), values.of(file)),
+                      file.object("partitionValues")));
+    }
+    return texts;
+  }
+
+  private Action addition(
+      Parts parts,
+      Parts.Part part,
+      Map<List<String>, Action> spellings,
+      Statistics statistics,
+      long millis) {
+    TableShape shape = parts.shape().orElseThrow();
+    Action kept = spellings.get(Partitions.key(shape.partitionedBy(), part.partition()));
     return Action.of(
         "path", FilePaths.encoded(part.path()),
         "partitionValues",
-            PartitionValues.texts(parts.shape().orElseThrow(), table.mapping(), part.partition()),
+            kept != null
+                ? kept.fields()
+                : PartitionValues.texts(shape, table.mapping(), part.partition()),
         "size", part.size(),
         "modificationTime", millis,
         "stats", statistics.of(part.statistics()));

@@ -38,7 +38,7 @@ public final class DeltaReader implements LogReader {
     // A name that exists is never taken for a version.
     return old.matches()
         ? source
-            .exists(folder)
+            .isOwnName(folder)
             .thenCompose(
                 there ->
                     there

@@ -69,7 +69,12 @@ final class Features {
     }
   }
 
-  static void checkWriter(Snapshot table, boolean replaces) {
+  /** For a writer that adds and removes no rows. */
+  static void checkProtocol(Snapshot table) {
+    refuse(table, lackedByProtocol(table));
+  }
+
+  private static Set<String> lackedByProtocol(Snapshot table) {
     long version = table.protocol().number("minWriterVersion");
     Set<String> lacking = new TreeSet<>(table.protocol().texts("writerFeatures"));
     lacking.removeAll(READ);
@@ -77,6 +82,11 @@ final class Features {
     if (version > NEWEST_WRITER) {
       lacking.add("writer version " + version);
     }
+    return lacking;
+  }
+
+  static void checkWriter(Snapshot table, boolean replaces) {
+    Set<String> lacking = lackedByProtocol(table);
     for (Object property : table.properties().fields().keySet()) {
       if (property.toString().toLowerCase(Locale.ROOT).startsWith("delta.constraints.")) {
         lacking.add("checkConstraints (" + property + ")");
@@ -86,14 +96,19 @@ final class Features {
     if (replaces && table.properties().isTrue("delta.enableChangeDataFeed")) {
       lacking.add("changeDataFeed (but for appends)");
     }
+    refuse(table, lacking);
+    if (replaces && table.properties().isTrue("delta.appendOnly")) {
+      throw new InvalidJobException(
+          table.table + " has the property delta.appendOnly, so it takes only --mode append");
+    }
+  }
+
+  private static void refuse(Snapshot table, Set<String> lacking) {
     if (!lacking.isEmpty()) {
       throw new InvalidJobException(
           ("%s is a table of Delta Lake whose writers need %s, which Troupe lacks; write another"
                   + " table, and insert its rows with Spark or deltalake")
               .formatted(table.table, String.join(" and ", lacking)));
-    } else if (replaces && table.properties().isTrue("delta.appendOnly")) {
-      throw new InvalidJobException(
-          table.table + " has the property delta.appendOnly, so it takes only --mode append");
     }
   }
 

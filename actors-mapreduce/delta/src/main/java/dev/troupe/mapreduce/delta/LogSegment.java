@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -30,9 +31,20 @@ record LogSegment(long version, List<Entry> checkpoint, List<Entry> entries) {
       Pattern.compile(
           "(0\\d{19})\\.checkpoint(?:\\.parquet|\\.\\d{10}\\.(\\d{10})\\.parquet|\\.[\\p{XDigit}-]{36}\\.(?:json|parquet))");
 
+  private static final Pattern VERSIONED =
+      Pattern.compile("(?:0\\d{19}\\.)?(0\\d{19})\\.(?:json|crc|compacted\\.json|checkpoint\\..+)");
+
   /** The name that a version's files begin with. */
   static String name(long version) {
     return String.format(Locale.ROOT, "%020d", version);
+  }
+
+  /**
+   * The version that an entry, a checkpoint or a checksum is of; the last one of a compacted range.
+   */
+  static Optional<Long> versionOf(String path) {
+    Matcher name = VERSIONED.matcher(path.substring(path.lastIndexOf('/') + 1));
+    return name.matches() ? Optional.of(Long.valueOf(name.group(1))) : Optional.empty();
   }
 
   /** Within its table. */

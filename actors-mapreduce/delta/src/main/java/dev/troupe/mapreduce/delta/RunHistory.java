@@ -30,7 +30,7 @@ import java.util.stream.LongStream;
  */
 final class RunHistory {
   /** Sets our transactions apart from those of other applications. */
-  private static final String KEY = "troupe:";
+  static final String KEY = "troupe:";
 
   /** Transactions whose versions are the number of a run's files, and its input's digest. */
   private static final String FILES = "troupe-files:";

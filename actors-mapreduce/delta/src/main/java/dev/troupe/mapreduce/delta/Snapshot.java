@@ -86,7 +86,7 @@ final class Snapshot {
   }
 
   /** A logical file is a path and a deletion vector. */
-  private String key(Action file) {
+  String key(Action file) {
     String path = FilePaths.resolved(table, file.text("path"));
     Map<?, ?> vector = file.object(DeletionVectors.FIELD).fields();
     return !DeletionVectors.isIn(file)
@@ -152,6 +152,12 @@ final class Snapshot {
   /** The table's properties, such as {@code delta.appendOnly}. */
   Action properties() {
     return metadata.object("configuration");
+  }
+
+  /** See {@link TableState#definition}. */
+  String definition() {
+    return List.of(metadata.text("id"), loggedSchema(), shape.partitionedBy(), mapping.byId())
+        .toString();
   }
 
   /** As the writers have to take it. */

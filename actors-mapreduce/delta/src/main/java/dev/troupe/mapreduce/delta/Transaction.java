@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.Unconfirmed;
@@ -17,8 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Commits a run's parts by optimistic concurrency control. The next entry of the log is written
@@ -26,8 +23,6 @@ import org.slf4j.LoggerFactory;
  * taken. So a run that never commits leaves nothing there.
  */
 final class Transaction {
-
-  private static final Logger LOG = LoggerFactory.getLogger(Transaction.class);
 
   /** Each reads only the new entries, so that it keeps up with a busy writer. */
   private static final int MOST_TRIES = 20;
@@ -114,7 +109,8 @@ final class Transaction {
         .thenCompose(
             outcome ->
                 outcome == FolderMerge.Outcome.MERGED
-                    ? checkpointIfDue(table, listing, millis).thenApply(done -> Optional.of(notes))
+                    ? Checkpoint.ifDue(files, table, listing, millis)
+                        .thenApply(done -> Optional.of(notes))
                     : tries(table, left - 1));
   }
 
@@ -147,22 +143,5 @@ final class Transaction {
                         .filter(other -> other.endsWith(".json") && other.compareTo(path) < 0)
                         .toList(),
                     earlier -> files.delete(earlier).thenApply(List::of)));
-  }
-
-  /** The run has taken effect, so a failure only leaves the checkpoint to the next one. */
-  private CompletionStage<Done> checkpointIfDue(
-      Snapshot table, LogSegment.Listing before, long millis) {
-    long last = before.checkpoints().isEmpty() ? 0 : before.checkpoints().lastKey();
-    if (!table.exists() || !Checkpoint.isDue(table, table.version() + 1 - last)) {
-      return completedFuture(Done.getInstance());
-    }
-    return log.list()
-        .thenCompose(listing -> log.advance(table, listing))
-        .thenCompose(now -> Checkpoint.write(files, now, millis))
-        .exceptionally(
-            failure -> {
-              LOG.warn("{} got no checkpoint: {}", write.table(), JobFilesException.text(failure));
-              return Done.getInstance();
-            });
   }
 }

@@ -21,6 +21,19 @@ public interface LogSource {
 
   CompletionStage<Boolean> exists(String path);
 
+  /**
+   * Whether a path such as {@code /sales@v3} is a file or folder of its own, and so names no
+   * version. A user who has only the table may not ask for the names beside it.
+   */
+  default CompletionStage<Boolean> isOwnName(String path) {
+    return exists(path)
+        .exceptionallyCompose(
+            failure ->
+                GfsException.isDenial(failure)
+                    ? CompletableFuture.completedStage(false)
+                    : CompletableFuture.failedStage(failure));
+  }
+
   /** All bytes of a file that is shorter than 2 GiB. */
   CompletionStage<byte[]> read(Entry file);
 

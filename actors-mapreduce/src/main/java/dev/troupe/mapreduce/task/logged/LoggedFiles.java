@@ -87,6 +87,11 @@ public final class LoggedFiles {
     return parameters;
   }
 
+  /** The parameters of a job that reads files with this mapping before they are in their table. */
+  public static Map<String, String> mappedIn(String folder, ColumnMapping mapping) {
+    return Map.of(MAPPING, PlainText.json(List.of(folder, mapping.toPlain())));
+  }
+
   /** A file's mapping as the parameters tell it; empty if only the side file does. */
   public static Optional<ColumnMapping> foreseenMapping(JobSpec job, String path) {
     String text = job.parameters().get(MAPPING);

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.logged;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.mapreduce.api.InputKind;
@@ -12,6 +13,7 @@ import dev.troupe.mapreduce.task.input.InputKinds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +31,12 @@ public record LoggedInput(
     InputListing listing,
     SortedMap<String, LoggedFile> logged,
     SortedMap<String, TableShape> tables) {
+
+  /**
+   * The parameter with the path of a file that lists the only files to be read, with a NUL between
+   * two paths.
+   */
+  public static final String ONLY_FILES = "job.input.only-files";
 
   /** The planner holds the bitmaps of a job in its heap. */
   private static final long MOST_BITMAP_BYTES = 64 << 20;
@@ -48,7 +56,9 @@ public record LoggedInput(
   /** For a job with one mapper, without the partitions that fail its filter. */
   public static CompletionStage<LoggedInput> of(LogSource source, JobSpec job) {
     return listed(source, job.inputs(), job.parameters())
-        .thenCompose(input -> input.readBy(job).loaded(source));
+        .thenCompose(
+            input -> input.readBy(job).restricted(source, job.parameters().get(ONLY_FILES)))
+        .thenCompose(input -> input.loaded(source));
   }
 
   /** The shape of the table at this path, if it is there and has a log that we read. */
@@ -61,6 +71,27 @@ public record LoggedInput(
 
   public LoggedInput withListing(InputListing other) {
     return new LoggedInput(other, logged, tables);
+  }
+
+  private CompletionStage<LoggedInput> restricted(LogSource source, String list) {
+    return list == null
+        ? completedFuture(this)
+        : source
+            .listing(List.of(list))
+            .thenCompose(found -> source.read(found.files().get(0)))
+            .thenApply(bytes -> only(Set.of(new String(bytes, UTF_8).split("\0", -1))));
+  }
+
+  private LoggedInput only(Set<String> paths) {
+    List<FileTree.Entry> files =
+        listing.files().stream().filter(file -> paths.contains(file.path())).toList();
+    if (files.size() < paths.size()) {
+      throw new InvalidJobException(
+          "another writer has replaced files of the table; run the command again");
+    }
+    SortedMap<String, LoggedFile> own = new TreeMap<>(logged);
+    own.keySet().retainAll(paths);
+    return new LoggedInput(listing.withFiles(files), own, tables);
   }
 
   /** With the bitmaps of the files that will be read. */

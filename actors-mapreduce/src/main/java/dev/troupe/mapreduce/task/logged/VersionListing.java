@@ -64,7 +64,7 @@ final class VersionListing {
       return input(input, OptionalLong.empty());
     }
     return source
-        .exists(name.group(1) + "@v" + name.group(2))
+        .isOwnName(name.group(1) + "@v" + name.group(2))
         .thenCompose(
             exists ->
                 exists

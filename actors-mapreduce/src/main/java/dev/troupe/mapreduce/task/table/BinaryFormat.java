@@ -55,6 +55,11 @@ public interface BinaryFormat {
   /** Takes a split without rows, and what that needs. It may throw any exception for a bad file. */
   Outline outline(RandomInput file, Split split) throws IOException;
 
+  /** Takes what a split without rows needs, as {@link #outline} does. */
+  default FileFacts facts(RandomInput file) throws IOException {
+    throw new IOException(name() + " has no footer");
+  }
+
   /**
    * A writer that compresses as the job asks, and closes the stream.
    *

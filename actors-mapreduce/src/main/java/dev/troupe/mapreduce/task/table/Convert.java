@@ -26,9 +26,11 @@ import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.FileColumns.Source;
+import dev.troupe.mapreduce.upkeep.RowMatch;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,6 +68,19 @@ public final class Convert implements Chain {
 
   @Override
   public Steps.Step run(Steps steps) throws InterruptedException {
+    return convert(steps).rows();
+  }
+
+  /**
+   * The result of a conversion.
+   *
+   * @param columns the path of the file with its {@link FoundColumns}
+   */
+  @InternalApi
+  public record Converted(Steps.Step rows, String columns) {}
+
+  /** Runs the chain's jobs. */
+  public static Converted convert(Steps steps) throws InterruptedException {
     OutputKind kind =
         OutputKinds.table(steps.parameters())
             .orElseThrow(
@@ -142,7 +157,24 @@ public final class Convert implements Chain {
       copying.remove(TableParameters.FOLDERS);
     }
     copying.put(SideFiles.PREFIX + FoundColumns.OF_OUTPUT, result(columns));
-    return steps.run(new Copy(), steps.inputs(), copying);
+    return new Converted(steps.run(new Copy(), steps.inputs(), copying), result(columns));
+  }
+
+  /**
+   * The parameters of a {@link Copy} of some of a table's files, whose rows stay in that table.
+   *
+   * @param columns the path of a file with {@link FoundColumns}
+   */
+  public static Map<String, String> rewriting(String table, String columns) {
+    return Map.of(
+        OUTPUT_FOLDER,
+        table,
+        MODEL,
+        table,
+        SplitPlan.BY_FOLDER,
+        "true",
+        SideFiles.PREFIX + FoundColumns.OF_OUTPUT,
+        columns);
   }
 
   /**
@@ -390,6 +422,8 @@ public final class Convert implements Chain {
     private List<Conversion.Aim> aims;
     private List<String> untypedFolders;
     private List<Boolean> keepsJson;
+    private Optional<RowMatch> leftOut;
+    private boolean rewrites;
 
     @Override
     public void define(JobBuilder job) {
@@ -399,6 +433,8 @@ public final class Convert implements Chain {
     @Override
     public void begin(Context<Object[], Nothing> context) {
       FoundColumns found = FoundColumns.of(context.parameters());
+      leftOut = RowMatch.of(context.parameters());
+      rewrites = context.parameters().asMap().containsKey(LoggedInput.ONLY_FILES);
       columns = found.row().children();
       untypedFolders = found.untypedFolders();
       columns.forEach(column -> places.put(column.name(), places.size()));
@@ -422,11 +458,21 @@ public final class Convert implements Chain {
 
     @Override
     public void map(Long position, AnyRow row, Context<Object[], Nothing> context) {
+      if (leftOut.isPresent() && leftOut.get().test(row, context.file())) {
+        return;
+      }
       Object[] values = new Object[columns.size()];
       for (int i = 0; i < row.values().length; i++) {
         Integer place = places.computeIfAbsent(row.columns().get(i).name(), this::placeOfNamesake);
-        if (place == null) {
-          throw new InvalidJobException(context.file() + " has changed while it was converted");
+        if (place == null && rewrites && row.sources().get(i).syntax == Rows.Syntax.FOLDER) {
+          continue; // a folder above the table
+        } else if (place == null) {
+          throw new InvalidJobException(
+              context.file()
+                  + (rewrites
+                      ? " has the column %s, which the table's newest files lack"
+                          .formatted(row.columns().get(i).name())
+                      : " has changed while it was converted"));
         }
         try {
           values[place] =
@@ -435,7 +481,8 @@ public final class Convert implements Chain {
                   : new Conversion(row.sources().get(i), aims.get(place))
                       .field(row.values()[i], columns.get(place));
         } catch (BadValue e) {
-          throw misfit(e.followedBy(advice(context.parameters(), aims.get(place))), context);
+          throw misfit(
+              rewrites ? e : e.followedBy(advice(context.parameters(), aims.get(place))), context);
         }
         if (row.values()[i] instanceof String text
             && untypedFolders.contains(columns.get(place).name())) {

@@ -55,7 +55,7 @@ public record FoundColumns(Column row, Column folders) {
   }
 
   /** The row comes first, so that an older worker reads it as a {@link Column}. */
-  String toJson() {
+  public String toJson() {
     List<Object> plain = new ArrayList<>(row.toPlain());
     plain.add(folders.toPlain());
     return PlainText.json(plain);

@@ -14,6 +14,7 @@ import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Constraints;
+import dev.troupe.mapreduce.task.table.FileFacts;
 import dev.troupe.mapreduce.task.table.Outline;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RandomInput.Range;
@@ -105,6 +106,11 @@ public final class ParquetFormat implements BinaryFormat {
       }
     }
     return new Outline(columns, footer.rows() > 0, declared);
+  }
+
+  @Override
+  public FileFacts facts(RandomInput file) throws IOException {
+    return FooterFacts.of(Footer.withStatistics(file, mapping));
   }
 
   @Override

@@ -1,0 +1,15 @@
+package dev.troupe.mapreduce.task.table;
+
+import java.util.Map;
+import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * What the footer of a file of Parquet says about all its rows.
+ *
+ * @param types the stored type of each leaf, by a path such as {@code lines[].price}. They are
+ *     equal where other programs see the same type.
+ * @param complete the columns that are known to have a value in each row
+ */
+@InternalApi
+public record FileFacts(long rows, Map<String, String> types, Set<String> complete) {}

@@ -1,0 +1,70 @@
+package dev.troupe.mapreduce.upkeep;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.commit.TableState;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.filter.InputFilter;
+import dev.troupe.mapreduce.task.input.Outlines;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.FileFacts;
+import dev.troupe.mapreduce.task.table.RandomInput.Range;
+import dev.troupe.mapreduce.task.table.RangeCut;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+
+/** Reads the footers of files of Parquet, a few at once. */
+final class Footers {
+  private Footers() {}
+
+  /** Blocks, and makes one call at a time. */
+  static void forEach(
+      JobFiles files, List<TableState.File> all, BiConsumer<TableState.File, FileFacts> take) {
+    if (all.isEmpty()) {
+      return;
+    }
+    BinaryFormat parquet = BinaryFormat.named(BinaryFormat.PARQUET);
+    Object inTurn = new Object();
+    Tables.await(
+        Batches.flatMap(
+            all,
+            file -> {
+              Split end = Outlines.end(FileList.whole(file.path(), file.bytes()));
+              return facts(
+                      files, end, new RangeCut(parquet, end, column -> false, InputFilter.NONE))
+                  .thenApply(
+                      facts -> {
+                        synchronized (inTurn) {
+                          take.accept(file, facts);
+                        }
+                        return List.of();
+                      });
+            }));
+  }
+
+  private static CompletionStage<FileFacts> facts(JobFiles files, Split file, RangeCut cut) {
+    BinaryFormat.Needs needs = cut.next();
+    if (needs.complete()) {
+      try {
+        return completedFuture(cut.format().facts(cut));
+      } catch (IOException e) {
+        throw new InvalidJobException(
+            file.path() + " cannot be read as Parquet: " + e.getMessage(), e);
+      }
+    }
+    Range range = needs.ranges().get(0);
+    return files
+        .read(new Split(file.path(), range.start(), range.end(), file.fileLength()))
+        .thenCompose(
+            bytes -> {
+              cut.show(range, bytes);
+              return facts(files, file, cut);
+            });
+  }
+}

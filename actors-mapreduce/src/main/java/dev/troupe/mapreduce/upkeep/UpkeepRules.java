@@ -1,0 +1,130 @@
+package dev.troupe.mapreduce.upkeep;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.commit.TableState;
+import dev.troupe.mapreduce.commit.TableState.File;
+import dev.troupe.mapreduce.task.filter.RowFilter;
+import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.Conversion;
+import dev.troupe.mapreduce.task.table.FileFacts;
+import dev.troupe.mapreduce.task.table.FolderColumns;
+import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.Scalars;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Decides which tables and files are rewritten. A refusal is an {@link InvalidJobException}. */
+final class UpkeepRules {
+  /** A job gives files up to this size to a task together. */
+  static final long SMALL = 16 << 20;
+
+  /** One step of GFS changes at most 20,000 names. A log takes files away without changing any. */
+  static final int MOST_NAMES = 4_000;
+
+  private static final int MOST_LOGGED_FILES = 100_000;
+
+  /** More values would cost each task more than they let it skip. */
+  private static final int MOST_FILTERED = 1_000;
+
+  private UpkeepRules() {}
+
+  /** Refuses a plain table whose files could not be written back as they are. */
+  static void checkRewritable(TableState table) {
+    String path = table.path();
+    if (table.hasLog()) {
+      return;
+    } else if (table.files().isEmpty()) {
+      throw new InvalidJobException(path + " has no files; `mr convert` makes a table");
+    } else if (!table.format().equals(BinaryFormat.PARQUET)) {
+      throw new InvalidJobException(
+          "%s is %s, and only Parquet and Delta Lake are changed in place; `mr convert --mode replace-all` rewrites all of it"
+              .formatted(path, table.format()));
+    } else if (path.indexOf('=', path.lastIndexOf('/')) > 0) {
+      throw new InvalidJobException(path + " is one folder of a table; name the whole table");
+    }
+    List<String> by = table.shape().partitionedBy();
+    for (File file : table.files()) {
+      if (!List.copyOf(FolderColumns.of(file.partition() + "/").keySet()).equals(by)
+          || file.partition().chars().filter(letter -> letter == '/').count() != by.size()) {
+        throw new InvalidJobException(
+            "%s lies in other folders than the rest of %s, so it may be no part of that table"
+                .formatted(file.path(), path));
+      }
+    }
+  }
+
+  /**
+   * By partition, the files that are worth merging: several small ones, and any with deleted rows.
+   */
+  static List<List<File>> mergeable(TableState table) {
+    Map<String, List<File>> partitions = new TreeMap<>();
+    for (File file : table.files()) {
+      if ((file.bytes() > 0 && file.bytes() <= SMALL) || file.deleted() > 0) {
+        partitions.computeIfAbsent(table.valuesOf(file), none -> new ArrayList<>()).add(file);
+      }
+    }
+    return partitions.values().stream()
+        .filter(files -> files.size() > 1 || files.get(0).deleted() > 0)
+        .toList();
+  }
+
+  /** As many of those as one commit takes. */
+  static List<File> compacted(TableState table) {
+    return mergeable(table).stream()
+        .limit(MOST_NAMES)
+        .flatMap(List::stream)
+        .limit(table.hasLog() ? MOST_LOGGED_FILES : MOST_NAMES)
+        .toList();
+  }
+
+  /** The value that the user's text is in this column. */
+  static Object value(String text, Column column, Parameters parameters) {
+    try {
+      Object value =
+          new Conversion(new Scalars(parameters, Rows.Syntax.FOLDER), Conversion.Aim.FOUND)
+              .field(text, column);
+      if (value == null) {
+        throw new BadValue("an empty text is no " + column.typeName()).in(column.name());
+      }
+      return value;
+    } catch (BadValue e) {
+      throw new InvalidJobException(e.getMessage(), e);
+    }
+  }
+
+  /** Lets a job skip the folders and row groups that have none of a column's values. */
+  static RowFilter filter(Map<Column, List<Object>> values) {
+    List<RowFilter.Term> terms = new ArrayList<>();
+    values.forEach(
+        (column, own) -> {
+          if (column.kind() != Column.Kind.BYTES && own.size() <= MOST_FILTERED) {
+            terms.add(
+                new RowFilter.Term(
+                    column.name(),
+                    own.stream()
+                        .map(value -> new RowFilter.Range(value, true, value, true))
+                        .toList()));
+          }
+        });
+    return new RowFilter(terms);
+  }
+
+  /** Refuses a new file that stores a column of an old one in another way. */
+  static void checkTypes(String table, Map<String, String> before, String file, FileFacts after) {
+    before.forEach(
+        (column, type) -> {
+          String now = after.types().getOrDefault(column, "left out");
+          if (!now.equals(type)) {
+            throw new InvalidJobException(
+                ("%s stores the column %s as %s, which would be %s in its place, so nothing was changed; `mr convert --mode"
+                        + " replace-all %s %<s` gives all files Troupe's types")
+                    .formatted(file, column, type, now, table));
+          }
+        });
+  }
+}

@@ -1,0 +1,94 @@
+package dev.troupe.app.table;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.mapreduce.JobClient;
+import dev.troupe.app.mapreduce.JobStart;
+import dev.troupe.app.mapreduce.MapReduceConnection;
+import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.gfs.GfsException;
+import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.JobRefusedException;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.upkeep.Tables;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** What all commands of {@code troupe table} do: connect, and print either sentences or JSON. */
+abstract class TableBase implements Callable<Integer> {
+  @Spec CommandSpec spec;
+  @ParentCommand private TableCommand parent;
+
+  @Option(names = "--json", description = "Print one JSON object and nothing else.")
+  private boolean json;
+
+  /** Is printed with {@code --json}. */
+  final ObjectNode result = JsonNodeFactory.instance.objectNode();
+
+  @Override
+  public final Integer call() throws IOException, InterruptedException {
+    KnownCluster cluster = parent.cluster();
+    try (JobClient near = JobClient.throughNode(cluster).orElse(null);
+        MapReduceConnection far = near == null ? MapReduceConnection.open(cluster) : null) {
+      JobClient client = near == null ? JobClient.of(far) : near;
+      work(client, new Tables(new JobStart(client).files()));
+      if (json) {
+        spec.commandLine()
+            .getOut()
+            .println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(result));
+      }
+      return ExitCode.OK;
+    } catch (GfsException | JobRefusedException | JobFilesException | InvalidJobException e) {
+      throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
+    } finally {
+      spec.commandLine().getOut().flush();
+    }
+  }
+
+  abstract void work(JobClient client, Tables tables) throws IOException, InterruptedException;
+
+  final void say(String line) {
+    if (!json) {
+      spec.commandLine().getOut().println(line);
+    }
+  }
+
+  /**
+   * Prints cells in columns. Other programs have written them, so control characters become spaces.
+   */
+  final void say(List<List<String>> rows) {
+    int[] widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
+    for (List<String> row : rows) {
+      IntStream.range(0, row.size())
+          .forEach(i -> widths[i] = Math.max(widths[i], row.get(i).length()));
+    }
+    for (List<String> row : rows) {
+      StringBuilder line = new StringBuilder();
+      IntStream.range(0, row.size())
+          .forEach(
+              i -> line.append(row.get(i)).append(" ".repeat(widths[i] + 2 - row.get(i).length())));
+      say(line.toString().replaceAll("\\p{Cc}", " ").stripTrailing());
+    }
+  }
+
+  /** Such as {@code 1 row} or {@code 1,200 rows}. */
+  static String count(long number, String thing) {
+    return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
+  }
+
+  /** Null in JSON if it is empty. */
+  static Long orNull(OptionalLong number) {
+    return number.isPresent() ? number.getAsLong() : null;
+  }
+}

@@ -1,0 +1,39 @@
+package dev.troupe.app.table;
+
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.options.LocalOptions;
+import org.apache.pekko.annotation.InternalApi;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code troupe table}. */
+@Command(
+    name = "table",
+    description = "Looks after a table of Parquet or Delta Lake in GFS.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {
+      DescribeCommand.class,
+      VersionCommands.History.class,
+      VersionCommands.Restore.class,
+      ChangeCommands.Delete.class,
+      ChangeCommands.Upsert.class,
+      ChangeCommands.Compact.class,
+      VersionCommands.Vacuum.class,
+    })
+@InternalApi
+public final class TableCommand implements Runnable {
+  @Spec private CommandSpec spec;
+  @Mixin private final LocalOptions cluster = new LocalOptions();
+
+  KnownCluster cluster() {
+    return cluster.require();
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "Missing command after `table`.");
+  }
+}
