@@ -66,6 +66,10 @@ final class LaneConnection extends FrameReader {
       if (handshake.isSuccess()) {
         begin(context);
       } else {
+        if (called == null) {
+          lane.audit()
+              .handshakeFailed("data", context.channel().remoteAddress(), handshake.cause());
+        }
         refuse(context, TlsFailure.text(handshake.cause()));
       }
     }
@@ -158,9 +162,6 @@ final class LaneConnection extends FrameReader {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (link == null) {
-      if (called == null && !isEnded()) {
-        lane.audit().handshakeFailed("data", context.channel().remoteAddress(), cause);
-      }
       refuse(context, TlsFailure.text(cause));
     } else { // its link says that it has ended
       LOG.debug("{} and {}", lane.name(), context.channel().remoteAddress(), cause);
