@@ -34,9 +34,9 @@ import org.apache.pekko.annotation.InternalApi;
  * each task's files come in as hard links and its output leaves by a rename.
  *
  * <pre>
- * /in    read only: the task's input, and the job's jars and side files
- * /work  the task's own folder, emptied after each task
- * /tmp   temporary files, also as /dev/shm and /var/tmp
+ * /in           read only: the task's input, and the job's jars and side files
+ * /troupe-task  the task's own folder, emptied after each task
+ * /tmp          temporary files, also as /dev/shm and /var/tmp
  * </pre>
  */
 @InternalApi
@@ -49,7 +49,10 @@ public final class Sandbox {
   public static final Path SOCKET = Path.of("/run/socket");
 
   private static final Path ROOT = Path.of("/");
-  private static final Path WORK = Path.of("/work");
+
+  /** No installation may lie below it: emptying it would take the class path's mounts away. */
+  private static final Path WORK = Path.of("/troupe-task");
+
   private static final Path INPUT = Path.of("/in/input");
   private static final Path SIDE_FILES = Path.of("/in/files");
   private static final Path JARS = Path.of("/in/jars");

@@ -157,7 +157,7 @@ class SandboxTest {
         """
         cat %1$s/key.pem %1$s/opt/node/secret /proc/%2$s/comm %1$s/opt/program; echo
         for f in /usr/x /x /dev/x %1$s/opt/x /in/x /in/input/*; do (: >> $f) && echo wrote; done
-        (: > /tmp/x; : > /var/tmp/x; : > /dev/shm/y; : > /work/z) && echo own
+        (: > /tmp/x; : > /var/tmp/x; : > /dev/shm/y; : > /troupe-task/z) && echo own
         """;
     assertThat(shell("ann", script.formatted(top, ProcessHandle.current().pid())))
         .contains("program", "own")
@@ -210,7 +210,8 @@ class SandboxTest {
   @Test
   void aLinkIsNoOutput() {
     Job mapOnly = job -> job.mapper(Shell.class).mapOnly();
-    String script = "(while :; do ln -sf " + secret + " /work/map-output; done) > /dev/null 2>&1 &";
+    String script =
+        "(while :; do ln -sf " + secret + " /troupe-task/map-output; done) > /dev/null 2>&1 &";
     Map<String, String> given = Map.of("script", script + " sleep 0.2");
     assertThatThrownBy(() -> run("ann", mapOnly, given)).isInstanceOf(TaskFailure.class);
   }
@@ -219,7 +220,7 @@ class SandboxTest {
   void linksAndDeepClosedFoldersAreDeletedAndNotFollowed() throws Exception {
     String script =
         """
-        for folder in /work /tmp/task; do
+        for folder in /troupe-task /tmp/task; do
           cd $folder; ln -s %s link
           for i in $(seq 30); do mkdir %s; cd -P %<s; done
           mkdir closed; : > closed/file; chmod 0 closed; echo deep
