@@ -99,7 +99,8 @@ final class Budget {
       if (refuses(bytes + more)) {
         return Optional.of(Failures.USED_UP);
       }
-      return bytes + more <= SMALL
+      boolean hasShare = login.user().filter(user -> !user.isAdmin()).isPresent();
+      return !hasShare || bytes + more <= SMALL
           ? Optional.empty()
           : holding.hold(login.user(), bytes + more).map(why -> "BUSY " + why + "; not executed");
     }
