@@ -251,8 +251,6 @@
             <test.one-class-loader>true</test.one-class-loader>
             <!-- Not logback-test.xml, which the commands that tests start would find too. -->
             <logback.configurationFile>cluster-app-test-log.xml</logback.configurationFile>
-            <!-- JVMs for a next job rehearse for seconds, and most tests have no next job. -->
-            <troupe.mapreduce.task.keep-warm>0</troupe.mapreduce.task.keep-warm>
           </systemPropertyVariables>
         </configuration>
       </plugin>

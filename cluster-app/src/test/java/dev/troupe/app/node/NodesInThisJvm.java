@@ -43,9 +43,13 @@ public final class NodesInThisJvm {
 
   private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
-  /** Filling 64 MiB with random bytes is much of a node's start. */
-  private static final Config SMALL_RESERVE =
-      ConfigFactory.parseString("troupe.journal.reserve-bytes = 4 MiB");
+  /**
+   * Filling 64 MiB with random bytes is much of a node's start. JVMs for a next job rehearse for
+   * seconds, and most tests have no next job.
+   */
+  private static final Config CHEAPER =
+      ConfigFactory.parseString(
+          "troupe { journal.reserve-bytes = 4 MiB, mapreduce.task.keep-warm = 0 }");
 
   private final SortedMap<Integer, NodeRuntime> nodes = new TreeMap<>();
   private final SortedMap<Integer, CompletableFuture<Void>> lives = new TreeMap<>();
@@ -112,7 +116,7 @@ public final class NodesInThisJvm {
   }
 
   void begin(int index, Place place) {
-    var config = SMALL_RESERVE.withFallback(NodeConfig.load(place.configFile()));
+    var config = CHEAPER.withFallback(NodeConfig.load(place.configFile()));
     NodeRuntime node =
         new NodeRuntime(config, NodeSettings.of(config), factory, () -> said.add(place.name()));
     nodes.put(index, node);
