@@ -134,6 +134,11 @@ record DirectJobCalls(Supplier<MapReduceClient> jobs, JobFiles files, Path folde
   }
 
   @Override
+  public CompletionStage<Done> chargeTo(String output, String folder) {
+    return files.chargeTo(output, folder);
+  }
+
+  @Override
   public CompletionStage<byte[]> read(Split bytes) {
     return files.read(bytes);
   }

@@ -46,5 +46,7 @@ interface JobCalls extends RegistryCalls {
 
   CompletionStage<Done> makeFolder(String path);
 
+  CompletionStage<Done> chargeTo(String output, String folder);
+
   CompletionStage<byte[]> read(Split bytes);
 }

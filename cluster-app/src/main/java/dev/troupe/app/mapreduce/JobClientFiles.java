@@ -137,6 +137,11 @@ record JobClientFiles(JobClient client) implements JobFiles {
   }
 
   @Override
+  public CompletionStage<Done> chargeTo(String output, String folder) {
+    return client.calls().chargeTo(output, folder);
+  }
+
+  @Override
   public CompletionStage<byte[]> read(Split bytes) {
     return bytes.length() <= JobCalls.MOST_BYTES ? client.calls().read(bytes) : lane().read(bytes);
   }

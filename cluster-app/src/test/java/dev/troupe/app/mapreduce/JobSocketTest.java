@@ -87,6 +87,7 @@ class JobSocketTest {
   private final List<AutoCloseable> opened = new ArrayList<>();
   private final BlockingQueue<Call> asked = new LinkedBlockingQueue<>();
   private final Map<String, byte[]> gfs = new ConcurrentHashMap<>();
+  private final Map<String, String> charged = new ConcurrentHashMap<>();
   private volatile CompletableFuture<JobStatus> answer = completedFuture(STATUS);
 
   @BeforeEach
@@ -116,7 +117,7 @@ class JobSocketTest {
     JobCalls direct = new DirectJobCalls(() -> null, files, path().getParent());
     Function<Call, CompletionStage<?>> client =
         call -> {
-          if (List.of("inputs", "write", "fetch", "exists", "move", "delete", "head")
+          if (List.of("inputs", "write", "fetch", "exists", "move", "delete", "head", "chargeTo")
               .contains(call.method().getName())) {
             return (CompletionStage<?>) call.on(direct);
           }
@@ -135,6 +136,7 @@ class JobSocketTest {
       case "write" -> gfs.put((String) arguments[0], (byte[]) arguments[1]);
       case "fetch" -> Files.write((Path) arguments[3], gfs.get(((Split) arguments[1]).path()));
       case "move" -> gfs.put((String) arguments[1], gfs.remove((String) arguments[0]));
+      case "chargeTo" -> charged.put((String) arguments[0], (String) arguments[1]);
       case "delete" -> gfs.remove((String) arguments[0]);
       case "exists" -> {
         return completedFuture(gfs.containsKey((String) arguments[0]));
@@ -235,6 +237,7 @@ class JobSocketTest {
 
     new JobClientFiles(client).fetch("/out", folder.resolve("copy"));
     assertThat(folder.resolve("copy")).hasBinaryContent(new byte[] {7});
+    assertThat(charged.get("/out")).as("its steps count for its output").startsWith("/.mapreduce/");
   }
 
   @Test
