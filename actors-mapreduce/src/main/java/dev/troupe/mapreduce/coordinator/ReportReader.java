@@ -155,7 +155,7 @@ final class ReportReader {
     lose(outputs.damagedFor(attempt));
     TaskTrouble trouble = state.trouble(id.task()).and(failure);
     int failures = trouble.count(setup.spec().skipBadRecords());
-    if (fault.kind().isLasting()
+    if (Rules.endsJob(fault, scheduler::hasBackups)
         || failures >= AttemptPolicy.attempts(setup.spec(), id.task().kind())) {
       events.add(new JobFinished(error(trouble, failures, fault), setup.clock().wallMillis()));
     }

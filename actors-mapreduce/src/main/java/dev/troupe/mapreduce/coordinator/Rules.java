@@ -1,7 +1,9 @@
 package dev.troupe.mapreduce.coordinator;
 
 import dev.troupe.gfs.FileChunk;
+import dev.troupe.gfs.common.RefusalTexts;
 import dev.troupe.mapreduce.MapReduceSettings.Patience;
+import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.net.Address;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
@@ -164,6 +167,17 @@ final class Rules {
     }
     double factor = nearEnd ? patience.backupFactor() : patience.slowFactor();
     return runningNanos >= factor * medianNanos;
+  }
+
+  /**
+   * Whether one such fault ends the job. While a task runs twice, a quota counts its output twice,
+   * so a refusal does not show that the job's output is too large.
+   */
+  static boolean endsJob(Fault fault, BooleanSupplier hasBackups) {
+    boolean overQuota =
+        fault.text().contains(RefusalTexts.BYTE_QUOTA)
+            || fault.text().contains(RefusalTexts.FILE_QUOTA);
+    return fault.kind().isLasting() && !(overQuota && hasBackups.getAsBoolean());
   }
 
   /** The middle one of the sorted values; 0 if there is none. */

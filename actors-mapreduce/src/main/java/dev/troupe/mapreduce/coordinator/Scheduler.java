@@ -93,6 +93,10 @@ final class Scheduler {
     }
   }
 
+  boolean hasBackups() {
+    return tasks.hasBackups();
+  }
+
   boolean isNear(int map, String node) {
     return locality.nodes(map).contains(node);
   }

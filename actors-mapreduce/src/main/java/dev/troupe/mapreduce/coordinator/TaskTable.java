@@ -136,6 +136,11 @@ final class TaskTable {
     return running.values().stream().flatMap(List::stream).toList();
   }
 
+  /** Whether some task runs twice. */
+  boolean hasBackups() {
+    return running.values().stream().anyMatch(attempts -> attempts.size() > 1);
+  }
+
   /** Forgets an attempt that has ended, or is lost. */
   void end(Attempt attempt) {
     remove(running, attempt.id.task(), attempt);

@@ -3,8 +3,10 @@ package dev.troupe.mapreduce.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.FileChunk;
+import dev.troupe.gfs.common.RefusalTexts;
 import dev.troupe.mapreduce.MapReduceSettings.Patience;
 import dev.troupe.mapreduce.coordinator.Rules.Free;
+import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Address;
 import java.time.Duration;
@@ -135,5 +137,16 @@ class RulesTest {
     // After a takeover each chunk may have a node, but not yet all of its nodes.
     assertThat(Rules.locateAgain(2, true, true)).contains(Duration.ofSeconds(2));
     assertThat(Rules.locateAgain(3, true, true)).isEmpty();
+  }
+
+  @Test
+  void aQuotaEndsAJobOnlyIfNoTaskRunsTwice() {
+    for (String quota : List.of(RefusalTexts.BYTE_QUOTA, RefusalTexts.FILE_QUOTA)) {
+      Fault refused = Fault.of(Fault.Kind.BAD_JOB, "no room for the job's output: " + quota + "/a");
+      assertThat(Rules.endsJob(refused, () -> false)).isTrue();
+      assertThat(Rules.endsJob(refused, () -> true)).isFalse();
+    }
+    assertThat(Rules.endsJob(Fault.of(Fault.Kind.BAD_JOB, "no such class"), () -> true)).isTrue();
+    assertThat(Rules.endsJob(Fault.of(Fault.Kind.EXIT, "status 1"), () -> false)).isFalse();
   }
 }

@@ -37,4 +37,15 @@ class TaskTableTest {
     tasks.failed(TASK, "b");
     assertThat(avoided(Duration.ZERO, "a", "b")).isEmpty();
   }
+
+  @Test
+  void aJobHasBackupsWhileATaskRunsTwice() {
+    tasks.begin(new AttemptId("job", TASK, 1), new Address("slow", "", 0, "worker"), 1, 0);
+    assertThat(tasks.hasBackups()).isFalse();
+    TaskTable.Attempt backup =
+        tasks.begin(new AttemptId("job", TASK, 2), new Address("well", "", 0, "worker"), 1, 0);
+    assertThat(tasks.hasBackups()).isTrue();
+    tasks.end(backup);
+    assertThat(tasks.hasBackups()).isFalse();
+  }
 }
