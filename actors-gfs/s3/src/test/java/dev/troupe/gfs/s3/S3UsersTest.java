@@ -91,7 +91,6 @@ class S3UsersTest {
     assertThat(ann.listObjectsV2(it -> it.bucket(bucket).prefix("ann/")).contents()).hasSize(1);
     for (String prefix : List.of("", "ann", "ann/../")) {
       assertRefused(DENIED, () -> ann.listObjectsV2(it -> it.bucket(bucket).prefix(prefix)));
-      assertRefused(DENIED, () -> ann.listMultipartUploads(it -> it.bucket(bucket).prefix(prefix)));
     }
     for (String key : List.of("anna/secret", "ann/../anna/secret")) {
       assertRefused(DENIED, () -> put(ann, key));
@@ -161,9 +160,14 @@ class S3UsersTest {
                         .destinationKey("ann/a")
                         .uploadId(own)
                         .partNumber(1)));
-    assertThat(ann.listMultipartUploads(it -> it.bucket(bucket).prefix("ann/")).uploads())
-        .map(MultipartUpload::uploadId)
-        .containsExactly(own);
+    for (String prefix : List.of("", "ann", "ann/")) {
+      assertThat(ann.listMultipartUploads(it -> it.bucket(bucket).prefix(prefix)).uploads())
+          .map(MultipartUpload::uploadId)
+          .containsExactly(own);
+    }
+    assertThat(ann.listMultipartUploads(it -> it.bucket(bucket).delimiter("/")).commonPrefixes())
+        .map(it -> it.prefix())
+        .containsExactly("ann/");
   }
 
   private String presignedPut() {

@@ -29,13 +29,19 @@ public record Caller(
     Users users, Optional<Login> login, Optional<ChunkSignatures> chunks, InetAddress client) {
   private static final String SYSTEM = "gfs";
 
-  /** Listing buckets, making one and deleting in bulk check further, for each name. */
+  /** Listing buckets or uploads, making a bucket and deleting in bulk check each name further. */
   public boolean may(Operation operation, S3Request request) {
     ObjectName name = request.name();
     return switch (operation) {
-      case LIST_BUCKETS, CREATE_BUCKET, HEAD_BUCKET, GET_LOCATION, GET_VERSIONING, DELETE_OBJECTS ->
+      case LIST_BUCKETS,
+          CREATE_BUCKET,
+          HEAD_BUCKET,
+          GET_LOCATION,
+          GET_VERSIONING,
+          DELETE_OBJECTS,
+          LIST_UPLOADS ->
           maySee(name.folder());
-      case LIST_OBJECTS, LIST_OBJECTS_V2, LIST_VERSIONS, LIST_UPLOADS -> {
+      case LIST_OBJECTS, LIST_OBJECTS_V2, LIST_VERSIONS -> {
         String prefix = request.text("prefix"); // "ann" would also list "anna/"
         yield mayRead(name.withKey(prefix.substring(0, prefix.lastIndexOf('/') + 1)));
       }
@@ -74,7 +80,7 @@ public record Caller(
     return has(user -> user.mayWrite(SYSTEM, name.folder()) || user.mayWrite(SYSTEM, name.path()));
   }
 
-  private boolean mayRead(ObjectName name) {
+  public boolean mayRead(ObjectName name) {
     return has(user -> user.mayRead(SYSTEM, name.folder()) || user.mayRead(SYSTEM, name.path()));
   }
 

@@ -52,6 +52,7 @@ public final class UploadListing {
     Source<Entry, ?> entries =
         Upload.all(call.storage(), call.name().bucket())
             .filter(upload -> upload.name().key().startsWith(request.text("prefix")))
+            .filter(upload -> call.caller().mayRead(upload.name()))
             .map(this::entryOf)
             .filter(this::isBehindMarker);
     return call.bucket()
