@@ -175,8 +175,10 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
 
   @Override
   public CompletionStage<Done> makeStagingFolder(String path, String target) {
+    // A user may delete her job's folder, but write only the attachments in it.
+    Use owning = rights.refusal(Use.WRITE, path).isEmpty() ? Use.WRITE : Use.DELETE;
     return stage(
-        Use.WRITE, target, () -> stage(Use.WRITE, path, () -> gfs.makeStagingFolder(path, target)));
+        Use.WRITE, target, () -> stage(owning, path, () -> gfs.makeStagingFolder(path, target)));
   }
 
   @Override

@@ -272,6 +272,9 @@ class LoginTest {
         .contains("the byte quota of /home/bob/small is 5 bytes");
     assertThat(audit("quota-set", "admin").map(line -> line.path("path").asText()))
         .containsOnlyOnce("/home/bob", "/home/bob/small");
+    assertThat(as("bob", 1, "mr wordcount --file @text#side /home/bob/text /home/bob/small/out"))
+        .as("the upload itself is refused")
+        .containsPattern("/\\.mapreduce/\\S+: quota exceeded");
     assumeSandbox();
     assertThat(as("bob", 1, "mr wordcount /home/bob/text /home/bob/small/out"))
         .contains("quota of /home/bob/small")

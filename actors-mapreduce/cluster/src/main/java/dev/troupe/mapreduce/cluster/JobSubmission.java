@@ -29,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.annotation.InternalApi;
@@ -87,7 +86,7 @@ public record JobSubmission(
     String id = JobPreparation.newId(owner, job.getClass().getName());
     String folder = JobPaths.folder(id);
     JobSpec spec = adjust.apply(describe(job, inputs, output, parameters, folder));
-    return new Prepared(id, uploaded(folder, () -> withBounds(spec)));
+    return new Prepared(id, uploaded(folder, spec, this::withBounds));
   }
 
   /** Describes a chain that the cluster is to run, and brings its attachments into GFS. */
@@ -109,17 +108,18 @@ public record JobSubmission(
             attachments.parameters(folder, parameters),
             attachments.jar(folder));
     loader.warnOfChain(spec);
-    return new Prepared(id, uploaded(folder, () -> spec));
+    return new Prepared(id, uploaded(folder, spec, UnaryOperator.identity()));
   }
 
-  private JobSpec uploaded(String folder, Supplier<JobSpec> then) {
+  private JobSpec uploaded(String folder, JobSpec spec, UnaryOperator<JobSpec> then) {
     if (attachments.equals(JobAttachments.NONE)) {
-      return then.get();
+      return then.apply(spec);
     }
     FolderLease lease = FolderLease.hold(files, folder, FolderLease.RENEWAL);
     try (lease) {
+      chargeTo(spec.outputFolder(), folder);
       attachments.upload(files, folder);
-      return then.get();
+      return then.apply(spec);
     } catch (RuntimeException e) {
       // The registry would wait until the folder counts as abandoned.
       cleanUp(files.delete(folder), "delete " + folder);
