@@ -46,7 +46,7 @@ public record Home(String folder, String whyNone, boolean readsRoot) {
   /**
    * The absolute form of a path or pattern. It may begin with {@code .} and {@code ..}.
    *
-   * @throws CommandFailure if it is relative, and there is no home
+   * @throws CommandFailure if it is relative, and there is no home or it looks like a URL
    */
   public String resolve(String path) {
     if (!isRelative(path)) {
@@ -55,6 +55,10 @@ public record Home(String folder, String whyNone, boolean readsRoot) {
       String why =
           folder.isEmpty() ? whyNone : "the home folder " + folder + " looks like a pattern";
       throw CommandFailure.usage(path + ": " + why + "; give a path that begins with /");
+    } else if (path.matches("(?s)([A-Za-z][A-Za-z0-9+.-]*:|~)/.*|~")) {
+      throw CommandFailure.usage(
+          "%s: GFS knows no URLs and no ~; give a path such as %s/x, or ./%s if you mean that name"
+              .formatted(path, folder, path));
     }
     String base = folder;
     String[] parts = path.split("/", 2);

@@ -40,11 +40,19 @@ class HomeTest {
     "../../..,/",
     "./../../x,/x",
     "*.csv,/home/ann/*.csv",
+    "./gfs:/x,/home/ann/gfs:/x",
+    "at-09:30/x,/home/ann/at-09:30/x",
     "t@v3,/home/ann/t@v3",
     "'',''"
   })
   void aRelativePathBeginsThere(String given, String meant) {
     assertThat(home("/home/ann").resolve(given)).isEqualTo(meant);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"gfs:/home/ann/x", "hdfs://n1/x", "~/x", "~"})
+  void aUrlOrTildeIsNoNameInTheHome(String given) {
+    assertThatThrownBy(() -> home("/home/ann").resolve(given)).hasMessageContaining("no URLs");
   }
 
   @Test
