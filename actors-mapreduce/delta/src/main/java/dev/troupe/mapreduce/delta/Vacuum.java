@@ -102,6 +102,10 @@ final class Vacuum {
         throw new InvalidJobException(
             "the table %s lies within %s, so nothing was deleted; move it out"
                 .formatted(other.folder(), log.table()));
+      } else if (!other.isDelta()) {
+        throw new InvalidJobException(
+            "%s is a table of %s, whose log may need other files of %s, so nothing was deleted"
+                .formatted(other.folder(), other.format(), log.table()));
       }
     }
     return found.files();

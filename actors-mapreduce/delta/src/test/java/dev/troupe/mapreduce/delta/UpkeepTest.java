@@ -438,6 +438,15 @@ class UpkeepTest {
   }
 
   @Test
+  void aVacuumRefusesAFolderThatAnotherFormatShares() {
+    replaceFirstFile();
+    await(files.makeFolder(table + "/.hoodie"));
+
+    assertThatThrownBy(() -> vacuum(8)).hasMessageContaining("is a table of Hudi");
+    assertThat(await(files.exists(table + "/app=a/1.parquet"))).isTrue();
+  }
+
+  @Test
   void aVacuumTrimsTheLogUpToACheckpoint() throws IOException {
     create("'delta.checkpointInterval':'2'");
     append("delta", "app=a/1.parquet", 1);
