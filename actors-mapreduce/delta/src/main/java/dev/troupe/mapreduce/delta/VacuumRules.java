@@ -176,7 +176,14 @@ record VacuumRules(Snapshot table, Instant now, Duration files, Optional<Duratio
     String prefix = table.properties().textOr("delta.randomPrefixLength", "2");
     return DATA.matcher(names.get(folders.size())).matches()
         && (folders.stream().allMatch(name -> name.indexOf('=') > 0)
-            || (folders.size() == 1 && String.valueOf(folders.get(0).length()).equals(prefix)));
+            || (hasRandomPrefixes()
+                && folders.size() == 1
+                && String.valueOf(folders.get(0).length()).equals(prefix)));
+  }
+
+  /** Whether writers put the files into folders with short, random names. */
+  private boolean hasRandomPrefixes() {
+    return !table.mapping().isNone() || table.properties().isTrue("delta.randomizeFilePrefixes");
   }
 
   /**

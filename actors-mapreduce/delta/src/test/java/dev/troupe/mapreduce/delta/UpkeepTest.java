@@ -411,6 +411,21 @@ class UpkeepTest {
   }
 
   @Test
+  void aVacuumTakesAShortFolderForTheTablesOnlyIfItsWritersMakeSuch() {
+    create("");
+    file("in/1.parquet", 1);
+
+    assertThat(vacuum(8)).isEmpty();
+    entry(1, Logs.metadata("", "'delta.randomizeFilePrefixes':'true'", "id long"));
+    assertThat(vacuum(files, 8, Optional.empty(), true)).containsExactly("in/1.parquet");
+    entry(
+        2,
+        Logs.protocol(2, 5, ""),
+        Logs.metadata("", "'delta.columnMapping.mode':'name'", Logs.mapped("id", "long", "c1", 1)));
+    assertThat(vacuum(8)).containsExactly("in/1.parquet");
+  }
+
+  @Test
   void aVacuumKeepsWhatAnyoneMayStillNeed() throws IOException {
     replaceFirstFile();
     file("app=a/uncommitted.parquet", 3);
