@@ -220,7 +220,7 @@ public abstract class TableChange implements Chain {
                   RowMatch.VALUES,
                   json,
                   RowFilter.PARAMETER,
-                  UpkeepRules.filter(values).toParameter()));
+                  UpkeepRules.filter(table, values).toParameter()));
       chain.backend().rewrite(Rewrite.begun(Operation.DELETE, table));
       Steps.Step search = chain.runWith(new FindRows(), inputs(), searching);
       Map<File, Long> found = found(search);

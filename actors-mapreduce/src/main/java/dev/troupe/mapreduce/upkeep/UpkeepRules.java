@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Conversion;
 import dev.troupe.mapreduce.task.table.FileFacts;
 import dev.troupe.mapreduce.task.table.FolderColumns;
@@ -98,11 +99,13 @@ final class UpkeepRules {
   }
 
   /** Lets a job skip the folders and row groups that have none of a column's values. */
-  static RowFilter filter(Map<Column, List<Object>> values) {
+  static RowFilter filter(TableState table, Map<Column, List<Object>> values) {
     List<RowFilter.Term> terms = new ArrayList<>();
     values.forEach(
         (column, own) -> {
-          if (column.kind() != Column.Kind.BYTES && own.size() <= MOST_FILTERED) {
+          if (column.kind() != Column.Kind.BYTES
+              && own.size() <= MOST_FILTERED
+              && !isMistakable(table, column.name())) {
             terms.add(
                 new RowFilter.Term(
                     column.name(),
@@ -112,6 +115,17 @@ final class UpkeepRules {
           }
         });
     return new RowFilter(terms);
+  }
+
+  /**
+   * A filter matches names loosely. In a file that does not store the column of its folder, {@code
+   * _day}, it would go by the bounds of {@code day}.
+   */
+  private static boolean isMistakable(TableState table, String column) {
+    List<String> others = new ArrayList<>(ColumnNames.of(table.shape().columns()));
+    others.remove(column);
+    return table.shape().partitionedBy().contains(column)
+        && ColumnNames.haveOneInCommon(others, List.of(column));
   }
 
   /** Refuses a new file that stores a column of an old one in another way. */

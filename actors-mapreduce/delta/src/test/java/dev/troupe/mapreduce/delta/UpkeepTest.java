@@ -227,6 +227,20 @@ class UpkeepTest {
   }
 
   @Test
+  void aDeletionTellsAPartitionFromAColumnOfALikeName() throws IOException {
+    entry(
+        0,
+        OLDEST,
+        Logs.metadata("'_id'", "", "_id long", "id long"),
+        file("app=7/1.parquet", 1).replace("\"app\"", "\"_id\""),
+        file("app=8/2.parquet", 7).replace("\"app\"", "\"_id\""));
+
+    assertThat(run(delete("_id", "7"))).isEqualTo(new Result(0, 1, 1, 0));
+
+    assertThat(rows()).containsExactly("8 7");
+  }
+
+  @Test
   void aCompactionKeepsTheTextsOfAPartition() {
     String time = "2026-12-01 09:00:00";
     entry(
