@@ -22,7 +22,7 @@ record UserFolders(KnownCluster cluster, Consumer<String> notes) {
   /**
    * S3 and {@code gfs ls} would refuse a folder that is not there yet. SFTP makes its own.
    *
-   * @param bytes a quota that the administrator has named, which also holds for an old folder
+   * @param bytes a quota that the administrator has named for the new folders
    * @param tellsOf the folders whose contents the administrator may not expect
    */
   void make(User user, Optional<Long> bytes, Predicate<String> tellsOf) {
@@ -55,12 +55,18 @@ record UserFolders(KnownCluster cluster, Consumer<String> notes) {
         wasMissing
             && GfsConnection.await(gfs.quotas(folder)).stream()
                 .noneMatch(one -> one.path().equals(folder));
-    if (bytes.equals(Optional.of(Quota.NONE)) || (!isNew && bytes.isEmpty())) {
+    if (bytes.equals(Optional.of(Quota.NONE))) {
+      return;
+    } else if (!isNew) {
+      // Others may write there too, and one user's limit must not become theirs.
+      if (bytes.isPresent()) {
+        notes.accept(
+            "warning: --quota does not apply to %s, which is not new; use `troupe gfs quota set`"
+                .formatted(folder));
+      }
       return;
     }
-    Quota quota =
-        GfsConnection.await(
-            gfs.setQuota(folder, bytes.orElse(Quota.HALF), isNew ? Quota.HALF : Quota.UNCHANGED));
+    Quota quota = GfsConnection.await(gfs.setQuota(folder, bytes.orElse(Quota.HALF), Quota.HALF));
     notes.accept(
         "%s has a quota (bytes with replicas: %s, files: %s); `troupe gfs quota set` changes it"
             .formatted(folder, QuotaText.bytes(quota.bytes()), QuotaText.files(quota.files())));

@@ -66,8 +66,8 @@ final class UsersCommand {
               paramLabel = "SIZE",
               converter = QuotaText.Bytes.class,
               description =
-                  "Limit each folder of GFS that the user may write, such as 300GiB with all"
-                      + " replicas, or none (default: half of GFS' room for a new folder).")
+                  "Limit each new folder of GFS that the user may write, such as 300GiB with all"
+                      + " replicas, or none (default: half of GFS' room).")
           Long quota)
       throws IOException {
     Credential drawn = Credential.draw(named(name).name());

@@ -268,6 +268,8 @@ class LoginTest {
 
     as("bob", 0, "gfs mkdir /home/bob/small");
     as("admin", 0, "gfs quota set /home/bob/small --bytes 5");
+    assertThat(as("admin", 0, "users add dan --write gfs:/home/bob/small --quota 1GiB"))
+        .contains("--quota does not apply to /home/bob/small");
     assertThat(as("bob", 1, "gfs put @text /home/bob/small/text"))
         .contains("the byte quota of /home/bob/small is 5 bytes");
     assertThat(audit("quota-set", "admin").map(line -> line.path("path").asText()))
