@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
 import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.TaskTrouble;
+import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.AttemptPolicy;
 import dev.troupe.mapreduce.task.Counters;
@@ -157,7 +158,14 @@ final class ReportReader {
     int failures = trouble.count(setup.spec().skipBadRecords());
     if (Rules.endsJob(fault, scheduler::hasBackups)
         || failures >= AttemptPolicy.attempts(setup.spec(), id.task().kind())) {
-      events.add(new JobFinished(error(trouble, failures, fault), setup.clock().wallMillis()));
+      // A removed user's attempts can all be refused before the coordinator's next check.
+      String error =
+          setup
+              .files()
+              .owner(setup.job())
+              .flatMap(OwnedJobRules::lostRight)
+              .orElse(error(trouble, failures, fault));
+      events.add(new JobFinished(error, setup.clock().wallMillis()));
     }
   }
 

@@ -338,7 +338,11 @@ class LoginTest {
     add("cat", "--read gfs:/home/ann --write mapreduce,gfs:/home/cat");
     as("cat", 0, "mr streaming --background /home/ann/text /home/cat/out --mapper", "sleep 600");
     as("admin", 0, "users remove cat");
-    Await.until(() -> as("admin", 0, "mr list").contains("its user cat was removed"));
+    Await.value(
+        "her job ends",
+        Await.LIMIT,
+        () -> as("admin", 0, "mr list"),
+        jobs -> jobs.contains("its user cat was removed"));
     assertThat(as("cat", 1, "mr list")).contains("refuses this login");
 
     assertThat(as("admin", 0, "users add cat --write mapreduce,gfs:/home/ann --login @kit.login"))
