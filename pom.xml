@@ -1079,6 +1079,8 @@
           <sourcepath>${project.build.directory}/api-sources</sourcepath>
           <sourceFileExcludes>${api.internal}</sourceFileExcludes>
           <doclint>none</doclint>
+          <!-- The pages of a class's uses also name hidden members, at which the Javadoc of Java 17 fails. -->
+          <use>false</use>
           <quiet>true</quiet>
           <detectOfflineLinks>false</detectOfflineLinks>
           <additionalJOptions>

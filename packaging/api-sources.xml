@@ -15,7 +15,7 @@
   <!-- For the same reason these internal records are only hidden: a documented type has members of
        their nested types. Add one here when Javadoc fails with "unknown element". -->
   <selector id="record-with-nested-type">
-    <filename regex="/(FolderMerge|RegisteredChain)\.java$" />
+    <filename regex="/(FolderMerge|RegisteredChain|Rewrite)\.java$" />
   </selector>
 
   <target name="copy">
