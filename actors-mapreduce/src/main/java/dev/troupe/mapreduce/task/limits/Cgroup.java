@@ -178,6 +178,11 @@ record Cgroup(Version version, Path memory, Path pids, Path cpu) {
     return count(pids.resolve("pids.events"), "max ") > 0;
   }
 
+  /** From Linux 6.11 on, version 2 counts a refusal at the limit's group, not at the forker's. */
+  long refusalsByOwnLimit() {
+    return count(pids.resolve("pids.events.local"), "max ");
+  }
+
   private static long count(Path file, String key) {
     return KernelFiles.sum(KernelFiles.read(file), key);
   }

@@ -50,6 +50,7 @@ public final class Container {
   private Amounts peak = Amounts.NONE;
   private Amounts peakOfOthers = Amounts.NONE;
   private long killsBefore;
+  private long refusalsBefore;
 
   Container(Containers all, String id, Optional<Cgroup> cgroup) {
     this.all = all;
@@ -113,6 +114,7 @@ public final class Container {
       peak = Amounts.NONE;
       peakOfOthers = Amounts.NONE;
       killsBefore = cgroup.isEmpty() ? Machine.kills() : 0;
+      refusalsBefore = all.refusalsOfAll();
     }
     all.wake();
   }
@@ -125,16 +127,23 @@ public final class Container {
     all.check(false);
     synchronized (this) {
       owner = Optional.empty();
-      Optional<Fault> found = verdict.or(() -> own.flatMap(this::causeOf));
+      Optional<Fault> found =
+          verdict.or(this::mayHaveBeenRefused).or(() -> own.flatMap(this::causeOf));
       // The record is left out: the limit is not its fault, so it must not be skipped.
       return found.map(
           it -> new Fault(it.kind(), it.text(), own.map(Fault::trace).orElse(""), -1, -1));
     }
   }
 
-  /** Without a cgroup, only the task's own failure tells what the kernel has done to it. */
+  /** The kernel does not tell whose fork it was, so no attempt of that time can be trusted. */
+  private Optional<Fault> mayHaveBeenRefused() {
+    return Optional.of(LimitRules.refusedForOthers())
+        .filter(any -> all.refusalsOfAll() > refusalsBefore);
+  }
+
+  /** Only the task's own failure tells of an rlimit, or of a kill outside a cgroup. */
   private Optional<Fault> causeOf(Fault fault) {
-    if (cgroup.isEmpty() && LimitRules.tellsOfRefusal(fault) && all.rlimit().isPresent()) {
+    if (LimitRules.tellsOfRefusal(fault) && all.rlimit().isPresent()) {
       return Optional.of(LimitRules.refused(all.limits(), peak, peakOfOthers));
     } else if (cgroup.isEmpty() && LimitRules.tellsOfKill(fault) && Machine.kills() > killsBefore) {
       return Optional.of(LimitRules.killed(all.limits(), false, peak, peakOfOthers));

@@ -170,9 +170,9 @@ public final class Containers {
   void check(boolean mayEndIdle) {
     try {
       List<Container> condemned = new ArrayList<>();
-      boolean shortage = judge(condemned);
+      boolean shortage = judge(condemned, mayEndIdle);
       condemned.forEach(Container::kill); // outside the lock, as these two take others
-      if (shortage && mayEndIdle) {
+      if (shortage) {
         endIdle.run();
       }
     } catch (RuntimeException e) {
@@ -181,15 +181,16 @@ public final class Containers {
   }
 
   /** Adds the containers whose attempts it fails, and says whether idle ones must end. */
-  private boolean judge(List<Container> condemned) {
+  private boolean judge(List<Container> condemned, boolean mayEndIdle) {
     synchronized (checking) {
       Map<String, Container> now = new HashMap<>(containers);
       now.values().removeIf(one -> one.leader().isEmpty() || one.isCondemned());
       Map<String, List<Entry>> processes = cgroup.isPresent() ? Map.of() : scan();
+      // Tasks in cgroups get no swap, so the kernel would swap the node out for them.
       long available =
           System.nanoTime() - lastKill < TO_FREE.toNanos()
               ? Long.MAX_VALUE
-              : machine.availableMemory();
+              : machine.availableMemory(cgroup.isEmpty());
       List<Seen> seen = measure(now, processes, false);
       if (cgroup.isEmpty() && !LimitRules.judge(limits, seen, available).isEmpty()) {
         seen = measure(now, processes, true);
@@ -201,7 +202,7 @@ public final class Containers {
         Container container = now.get(one.id());
         container.lowerClaim(processes.getOrDefault(one.id(), List.of()));
         Fault fault = container.measured(one.use(), sum).orElse(faults.get(one.id()));
-        if (fault != null) {
+        if (fault != null && (mayEndIdle || one.owner().isPresent())) {
           lastKill = System.nanoTime();
           shortage |= one.owner().isEmpty();
           if (container.condemn(one.owner(), fault)) {
@@ -240,6 +241,11 @@ public final class Containers {
         .filter(one -> one.state() != 'Z')
         .map(Entry::pid)
         .toList();
+  }
+
+  /** How many forks have met the limit of all tasks together, where the kernel counts that. */
+  long refusalsOfAll() {
+    return cgroup.map(Cgroup::refusalsByOwnLimit).orElse(0L);
   }
 
   Limits limits() {

@@ -59,6 +59,20 @@ final class Delegation {
         return false;
       }
     }
-    return List.of(ProcessHandle.current().pid()).containsAll(group.members());
+    return List.of(ProcessHandle.current().pid()).containsAll(group.members())
+        && !isUndelegatedUnitOfUser(group.memory());
+  }
+
+  /**
+   * A user's own systemd gives her account the groups of all her units, and marks those with
+   * Delegate=. It would stop any other unit once the kernel has killed a task in it.
+   */
+  private static boolean isUndelegatedUnitOfUser(Path folder) {
+    try {
+      return folder.toString().contains("/user@")
+          && Files.getAttribute(folder, "user:delegate") == null;
+    } catch (IOException | IllegalArgumentException | UnsupportedOperationException unmarked) {
+      return true;
+    }
   }
 }

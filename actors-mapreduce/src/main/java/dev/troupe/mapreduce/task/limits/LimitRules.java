@@ -57,16 +57,19 @@ final class LimitRules {
         return giveWay(all, resource, one -> largest(resource, one.use, why));
       }
     }
-    List<Seen> large = all.stream().filter(one -> isLarge(limits, one.use)).toList();
-    if (available < limits.keptFree() && !large.isEmpty()) {
-      List<Seen> choice = all.stream().filter(one -> isIdle(one) || large.contains(one)).toList();
-      return giveWay(choice, Resource.MEMORY, one -> onFullMachine(limits, one.use));
+    if (available < limits.keptFree() && all.stream().anyMatch(one -> isLarge(limits, one.use))) {
+      return giveWay(all, Resource.MEMORY, one -> onFullMachine(limits, one.use, held(all, one)));
     }
     return over;
   }
 
   static Amounts sum(List<Seen> all) {
     return all.stream().map(Seen::use).reduce(Amounts.NONE, Amounts::plus);
+  }
+
+  /** What this attempt's owner has in all. */
+  private static Amounts held(List<Seen> all, Seen attempt) {
+    return sum(all.stream().filter(one -> one.owner.equals(attempt.owner)).toList());
   }
 
   private static boolean isIdle(Seen one) {
@@ -83,12 +86,10 @@ final class LimitRules {
     if (all.stream().anyMatch(LimitRules::isIdle)) {
       return all.stream().filter(LimitRules::isIdle).collect(Collectors.toMap(Seen::id, why));
     }
-    Map<Optional<String>, Long> held =
-        all.stream().collect(Collectors.toMap(Seen::owner, one -> one.use.of(resource), Long::sum));
     Seen victim =
         all.stream()
             .max(
-                Comparator.comparingLong((Seen one) -> held.get(one.owner))
+                Comparator.comparingLong((Seen one) -> held(all, one).of(resource))
                     .thenComparingLong(one -> one.use.of(resource)))
             .orElseThrow();
     return Map.of(victim.id, why.apply(victim));
@@ -103,7 +104,7 @@ final class LimitRules {
     if (atOwnLimit) {
       return overOwn(limits, Resource.MEMORY, "needs more than", limits.ofOne().memory());
     } else if (isLarge(limits, peak) && peak.memory() > ofOthers.memory()) {
-      return onFullMachine(limits, peak);
+      return onFullMachine(limits, peak, peak);
     }
     return Fault.of(Fault.Kind.EXIT, "the kernel has killed the task, as memory ran out");
   }
@@ -114,11 +115,15 @@ final class LimitRules {
     if (peak.processes() > limit) {
       return overOwn(limits, Resource.PROCESSES, "uses", peak.processes());
     } else if (ofOthers.processes() + limit > limits.ofAll().processes() / 4 * 3) {
-      return Fault.of(Fault.Kind.EXIT, "the task was refused a process, as others had too many");
+      return refusedForOthers();
     }
     return lasting(
         "the task was refused a process or thread, and had %s when last counted; its limit is %s, which %s changes"
             .formatted(peak.processes(), limit, Resource.PROCESSES.setting()));
+  }
+
+  static Fault refusedForOthers() {
+    return Fault.of(Fault.Kind.EXIT, "the task was refused a process, as others had too many");
   }
 
   /** Each busy process has its own claim on the processor, so many outweigh a nice value. */
@@ -157,11 +162,15 @@ final class LimitRules {
                 resource.setting()));
   }
 
-  private static Fault onFullMachine(Limits limits, Amounts use) {
+  /** If its owner has little, something else has filled the machine, and another node may do. */
+  private static Fault onFullMachine(Limits limits, Amounts use, Amounts ofOwner) {
     String why =
         "the machine has no more to spare, though %s allows %s; use less, or lower troupe.mapreduce.slots"
             .formatted(Resource.MEMORY.setting(), Resource.MEMORY.figure(limits.ofOne().memory()));
-    return largest(Resource.MEMORY, use, why);
+    Fault fault = largest(Resource.MEMORY, use, why);
+    return ofOwner.memory() > limits.ofAll().memory() / 4
+        ? fault
+        : Fault.of(Fault.Kind.EXIT, fault.text());
   }
 
   private static Fault largest(Resource resource, Amounts use, String why) {

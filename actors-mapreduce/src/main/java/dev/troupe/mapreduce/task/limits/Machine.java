@@ -77,11 +77,12 @@ final class Machine {
   }
 
   /** The bytes that can be had before the kernel kills; unlimited where it does not tell. */
-  long availableMemory() {
+  long availableMemory(boolean withSwap) {
     String info = KernelFiles.read(PROC.resolve("meminfo"));
+    long swap = withSwap ? KernelFiles.sum(info, "SwapFree:") : 0;
     long bytes =
         info.contains("MemAvailable:")
-            ? KernelFiles.sum(info, "MemAvailable:", "SwapFree:") << 10
+            ? (KernelFiles.sum(info, "MemAvailable:") + swap) << 10
             : Long.MAX_VALUE;
     for (Cgroup group : withMemoryLimit) {
       bytes = Math.min(bytes, group.memoryLimit().orElse(Long.MAX_VALUE) - group.use().memory());

@@ -62,10 +62,20 @@ class LimitRulesTest {
   }
 
   @Test
-  void aMachineWithoutMemoryEndsOnlyALargeAttempt() {
+  void aMachineWithoutMemoryEndsNothingWhileAllAttemptsAreSmall() {
     assertThat(judge(0, seen("ann", 400, 9), seen("idle", 300, 9))).isEmpty();
     assertThat(judge(100 * MIB, seen("bob", 600, 9))).isEmpty();
     assertThat(judge(99 * MIB, seen("ann", 400, 9), seen("bob", 600, 9))).containsOnlyKeys("bob");
+  }
+
+  @Test
+  void aFullMachineEndsAJobOnlyIfItsOwnerHasFilledIt() {
+    assertThat(judge(0, seen("ann1", 450, 9), seen("ann2", 451, 9), seen("bob", 600, 9)))
+        .containsOnlyKeys("ann2")
+        .allSatisfy((id, fault) -> assertThat(fault.kind().isLasting()).isTrue());
+    Limits large = new Limits(use(14_000, 100), use(14_000, 200), 512 * MIB);
+    assertThat(LimitRules.judge(large, List.of(seen("bob", 600, 9)), 0).get("bob").kind())
+        .isEqualTo(Fault.Kind.EXIT);
   }
 
   @Test
