@@ -132,6 +132,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param evicted the jobs that have not fitted on its disk, each with the cause
    * @param cold whether its next task would have to start a JVM
    * @param noSandbox why it takes no tasks of users' jobs; empty if it does
+   * @param queued the reduce tasks that have their input, and wait for a slot
    */
   @Growing
   record WorkerReport(
@@ -148,13 +149,35 @@ public sealed interface MapReduceMessage extends KryoMessage {
       String full,
       SortedMap<String, String> evicted,
       boolean cold,
-      String noSandbox)
+      String noSandbox,
+      List<AttemptId> queued)
       implements ToRegistry {
 
     /** An older worker says nothing of its disk. */
     public WorkerReport {
       full = full == null ? "" : full;
       noSandbox = noSandbox == null ? "it needs a newer version of Troupe" : noSandbox;
+    }
+
+    /** As c132f717 sends it. */
+    public WorkerReport(
+        Address worker,
+        long life,
+        long number,
+        String rack,
+        int slots,
+        List<AttemptReport> attempts,
+        int format,
+        List<AttemptReport> current,
+        int busy,
+        List<AttemptId> declined,
+        String full,
+        SortedMap<String, String> evicted,
+        boolean cold,
+        String noSandbox) {
+      this(
+          worker, life, number, rack, slots, attempts, format, current, busy, declined, full,
+          evicted, cold, noSandbox, List.of());
     }
 
     /** As 60466c04 sends it. */

@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
 import java.nio.file.Path;
@@ -225,5 +226,24 @@ class UsersJobsTest {
     assertThat(ran("bob")).isZero();
     assertThat(jobs.awaitEnd(other, Duration.ofSeconds(70)).phase()).isEqualTo(JobPhase.DONE);
     assertThat(jobs.ask(client -> client.status(hanging)).failures()).isZero();
+  }
+
+  /** Returns bob's job, whose reduce tasks have their input when all slots have gone to ann. */
+  private String reduceBehindTasksThatHang(String hangingInput) {
+    jobs.world.delay(
+        attempt ->
+            attempt.job().startsWith("ann__")
+                ? Duration.ofMinutes(50)
+                : Duration.ofSeconds(attempt.task().kind() == TaskId.Kind.MAP ? 1 : 0));
+    String other = submit("bob", "a", "/small", Map.of("job.backup-tasks", "false")).job();
+    submit("ann", "a", hangingInput, Map.of("job.backup-tasks", "false"));
+    return other;
+  }
+
+  @Test
+  void reduceTasksGetTheSlotsOfTasksThatHangOnTheirWorkers() {
+    String other = reduceBehindTasksThatHang("/large");
+    assertThat(jobs.awaitEnd(other, Duration.ofMinutes(5)).phase()).isEqualTo(JobPhase.DONE);
+    assertThat(jobs.ask(client -> client.status(id("ann", "a"))).failures()).isZero();
   }
 }

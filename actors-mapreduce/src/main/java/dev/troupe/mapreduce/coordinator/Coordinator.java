@@ -71,10 +71,8 @@ public final class Coordinator
     INSTANCE
   }
 
-  /** Another user has waited too long for a slot. */
-  public enum GiveWay implements Command {
-    INSTANCE
-  }
+  /** A user has waited too long for a slot, so the youngest of these attempts is to stop. */
+  public record GiveWay(List<AttemptId> among) implements Command, StashGuard.Droppable {}
 
   private enum Begin implements Command {
     INSTANCE
@@ -298,7 +296,7 @@ public final class Coordinator
   }
 
   private Effect<OfCoordinator, JobState> onGiveWay(Running state, GiveWay order) {
-    scheduler.giveWay();
+    scheduler.giveWay(order.among());
     return Effect().none();
   }
 

@@ -295,15 +295,16 @@ final class Scheduler {
     }
   }
 
-  /** Stops the youngest attempt that has a slot. That is no failure, and its task waits again. */
-  void giveWay() {
-    tasks.all().stream()
-        .filter(attempt -> attempt.isSeen() && attempt.runs() && !attempt.fetches())
+  /** Stops the youngest of these attempts. That is no failure, and its task waits again. */
+  void giveWay(List<AttemptId> among) {
+    among.stream()
+        .map(tasks::find)
+        .filter(attempt -> attempt != null && attempt.runs())
         .max(Comparator.comparingLong(Attempt::sinceNanos))
         .ifPresent(
             attempt -> {
               settle(attempt.worker, attempt.id, false);
-              end(attempt, AttemptOutcome.STOPPED, "it gave its slot to another user's job");
+              end(attempt, AttemptOutcome.STOPPED, "it gave way to another user's job");
             });
   }
 

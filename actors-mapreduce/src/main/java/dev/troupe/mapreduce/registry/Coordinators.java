@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.registry;
 
+import dev.troupe.mapreduce.AttemptReport;
 import dev.troupe.mapreduce.AttemptState;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobRegistry;
@@ -14,7 +15,9 @@ import dev.troupe.mapreduce.coordinator.Coordinator;
 import dev.troupe.mapreduce.coordinator.Setup;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.share.Preemption;
+import dev.troupe.mapreduce.share.Preemption.Claim;
 import dev.troupe.mapreduce.share.SlotAllocator;
+import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -44,6 +47,7 @@ public final class Coordinators {
   private final Preemption preemption;
   private ActorRef<AttemptHistory.Command> history;
   private int spawned;
+  private long nextPreemption;
 
   /**
    * @param statuses is told by each coordinator how its job stands
@@ -65,6 +69,7 @@ public final class Coordinators {
     this.statuses = statuses;
     this.allocator = new SlotAllocator(settings.heartbeatInterval(), settings.workerTimeout());
     this.preemption = new Preemption(settings.limits().preemptAfter());
+    this.nextPreemption = clock.monotonicNanos();
   }
 
   /** At each recovery of the registry, because a restart ends all its children. */
@@ -118,10 +123,7 @@ public final class Coordinators {
   /** Gives each coordinator the report, and its share of that worker's free slots. */
   public void passOn(WorkerReport report) {
     List<String> holders =
-        Stream.concat(report.attempts().stream(), report.current().stream())
-            .filter(attempt -> attempt.state() == AttemptState.RUNNING && !attempt.fetches())
-            .map(attempt -> attempt.id().job())
-            .toList();
+        claims(report).filter(Claim::holds).map(it -> it.attempt().job()).toList();
     SlotAllocator.Slots slots =
         new SlotAllocator.Slots(
             report.worker().node(), report.life(), report.number(), report.freeSlots(), holders);
@@ -132,21 +134,34 @@ public final class Coordinators {
     tellAll(new Coordinator.Seen(report));
   }
 
-  /** Frees a slot if a user has waited too long for one. */
+  private static Stream<Claim> claims(WorkerReport report) {
+    return Stream.concat(report.attempts().stream(), report.current().stream())
+        .filter(attempt -> attempt.state() == AttemptState.RUNNING && !attempt.fetches())
+        .map(AttemptReport::id)
+        .map(id -> new Claim(id, report.worker().node(), !report.queued().contains(id)));
+  }
+
+  /** Frees a slot if a user has waited too long for one. It reads all reports, so not too often. */
   public void preempt(JobStatuses standing) {
-    // A job that leaves a free slot unused waits for something else, such as its shuffle.
-    List<WorkerReport> free =
-        byJob.size() > 1
-            ? workers.reports().stream().filter(worker -> worker.freeSlots() > 0).toList()
-            : List.of();
-    List<String> needy =
-        byJob.keySet().stream()
-            .filter(standing::hasTasksLeft)
-            .filter(job -> free.stream().noneMatch(worker -> worker.noRoomFor(job).isEmpty()))
-            .toList();
-    preemption
-        .check(allocator.held(), needy, clock.monotonicNanos())
-        .ifPresent(job -> byJob.get(job).tell(Coordinator.GiveWay.INSTANCE));
+    long now = clock.monotonicNanos();
+    if (now - nextPreemption < 0) {
+      return;
+    }
+    nextPreemption = now + settings.heartbeatInterval().toNanos() / 2;
+    List<WorkerReport> all = byJob.size() > 1 ? workers.reports() : List.of();
+    List<WorkerReport> free = all.stream().filter(worker -> worker.freeSlots() > 0).toList();
+    List<AttemptId> losers =
+        preemption.check(
+            all.stream()
+                .flatMap(Coordinators::claims)
+                .filter(claim -> byJob.containsKey(claim.attempt().job()))
+                .toList(),
+            byJob.keySet().stream().filter(standing::hasTasksLeft).toList(),
+            job -> all.isEmpty() || free.stream().anyMatch(it -> it.noRoomFor(job).isEmpty()),
+            now);
+    if (!losers.isEmpty()) {
+      byJob.get(losers.get(0).job()).tell(new Coordinator.GiveWay(losers));
+    }
   }
 
   public void declined(Offer offer) {

@@ -85,13 +85,6 @@ public final class SlotAllocator {
     return offers(slots.node());
   }
 
-  /** How many slots each running job has. */
-  public Map<String, Integer> held() {
-    Map<String, Integer> running = new HashMap<>(held);
-    running.keySet().retainAll(slotNanos.keySet());
-    return running;
-  }
-
   private void forget(Worker worker) {
     workers.remove(worker.slots().node());
     for (String job : worker.slots().holders()) {

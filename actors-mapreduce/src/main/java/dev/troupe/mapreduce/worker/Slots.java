@@ -14,6 +14,7 @@ import dev.troupe.mapreduce.Worker;
 import dev.troupe.mapreduce.Worker.Command;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.WorkerStatus;
+import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.scratch.RoomWatch;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.AttemptId;
@@ -21,9 +22,12 @@ import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -69,14 +73,18 @@ public final class Slots {
   private static final class Running {
     final ActorRef<TaskAttempt.Command> attempt;
     final boolean current;
+    final Optional<String> owner;
+    final long arrival;
     AttemptReport report;
     boolean hasSlot;
 
     /** Settled: it only cleans up. */
     boolean settled;
 
-    Running(ActorRef<TaskAttempt.Command> attempt, Order order) {
+    Running(ActorRef<TaskAttempt.Command> attempt, Order order, long arrival) {
       this.attempt = attempt;
+      this.owner = JobOwner.of(order.attempt().job());
+      this.arrival = arrival;
       this.current = order.isCurrent();
       this.report = TaskAttempt.running(order);
       this.hasSlot = !report.fetches();
@@ -287,7 +295,7 @@ public final class Slots {
     ActorRef<TaskAttempt.Command> attempt =
         context.spawn(TaskAttempt.create(order, setup, folder, jars, reports), id.toString());
     context.watchWith(attempt, new Gone(id.toString()));
-    attempts.put(id.toString(), new Running(attempt, order));
+    attempts.put(id.toString(), new Running(attempt, order, begun));
     if (jobs.putIfAbsent(id.job(), number) == null) {
       watch.watch(jobs.keySet());
     }
@@ -324,13 +332,24 @@ public final class Slots {
 
   /** Reduce tasks that have their input come first; coordinators hear of what is left. */
   private Behavior<Command> fillSlots() {
-    for (Running running : attempts.values()) {
-      if (running.waitsForSlot() && count(Running::usesSlot) < setup.slots()) {
-        running.hasSlot = true;
-        running.attempt.tell(TaskAttempt.SlotFree.INSTANCE);
-      }
+    while (!queued().isEmpty() && count(Running::usesSlot) < setup.slots()) {
+      Running next = nextInTurn(queued());
+      next.hasSlot = true;
+      next.attempt.tell(TaskAttempt.SlotFree.INSTANCE);
     }
     return tellAll();
+  }
+
+  private List<Running> queued() {
+    return attempts.values().stream().filter(Running::waitsForSlot).toList();
+  }
+
+  /** The first task of the user with the fewest slots here, and then of the one who came first. */
+  private Running nextInTurn(List<Running> queued) {
+    Comparator<Running> fewestSlots =
+        Comparator.comparingInt(one -> count(all -> all.usesSlot() && all.owner.equals(one.owner)));
+    Running first = Collections.min(queued, fewestSlots.thenComparingLong(one -> one.arrival));
+    return queued.stream().filter(one -> one.owner.equals(first.owner)).findFirst().orElseThrow();
   }
 
   private Behavior<Command> tellAll() {
@@ -376,7 +395,8 @@ public final class Slots {
                   room.full(),
                   room.evicted(),
                   setup.runner().isCold(),
-                  setup.runner().whyNoSandbox()),
+                  setup.runner().whyNoSandbox(),
+                  queued().stream().map(running -> running.report.id()).toList()),
               slack);
     }
   }
