@@ -36,6 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProtocolTest {
 
   private static final int LARGE = 24 << 20;
+  private static final Path PEM =
+      Path.of("../../foundation/net/src/test/resources/dev/troupe/net/tls");
+  private static final PemFiles TLS =
+      new PemFiles(PEM.resolve("localhost.pem"), PEM.resolve("ec.key"), Optional.empty());
 
   private static Nodes nodes;
   private static WebHdfsServer port;
@@ -216,6 +220,27 @@ class ProtocolTest {
   }
 
   @Test
+  void behindTlsTooARefusedUploadCanBeFinished() throws IOException {
+    WebHdfsServer secure = nodes.open("n1", "", Optional.of(TLS));
+    try (Wire wire = new Wire(secure, tlsSocket())) {
+      wire.send(Wire.head("PUT /d/f?op=CREATE&data=true", "Content-Length: " + LARGE));
+      assertThat(wire.send("x".repeat(LARGE)).answer().error())
+          .isEqualTo("403 FileAlreadyExistsException");
+      assertThat(secure.connections()).as("it counts until the client has left").isOne();
+    }
+    Await.until(() -> secure.connections() == 0);
+  }
+
+  private static Socket tlsSocket() throws IOException {
+    var trusting =
+        SslContextBuilder.forClient()
+            .sslProvider(SslProvider.JDK)
+            .trustManager(PEM.resolve("localhost.pem").toFile())
+            .build();
+    return ((JdkSslContext) trusting).context().getSocketFactory().createSocket();
+  }
+
+  @Test
   void onlyHalfOfTheConnectionsAreKeptForFurtherRequests() throws IOException {
     WebHdfsServer small = nodes.open("max-connections = 2");
     String request = Wire.head("GET /d?op=GETFILESTATUS");
@@ -278,20 +303,10 @@ class ProtocolTest {
   @Test
   @Tag("slow")
   void aReaderThatStallsBehindTlsHoldsFewPieces() throws Exception {
-    Path pem = Path.of("../../foundation/net/src/test/resources/dev/troupe/net/tls");
-    PemFiles files =
-        new PemFiles(pem.resolve("localhost.pem"), pem.resolve("ec.key"), Optional.empty());
-
-    var trusting =
-        SslContextBuilder.forClient()
-            .sslProvider(SslProvider.JDK)
-            .trustManager(pem.resolve("localhost.pem").toFile())
-            .build();
-    Socket socket = ((JdkSslContext) trusting).context().getSocketFactory().createSocket();
     try (Nodes own = new Nodes(1)) {
       writeLarge(own);
-      WebHdfsServer strict = own.open("n1", "stall-timeout = 4s", Optional.of(files));
-      try (Wire reader = new Wire(strict, socket)) {
+      WebHdfsServer strict = own.open("n1", "stall-timeout = 4s", Optional.of(TLS));
+      try (Wire reader = new Wire(strict, tlsSocket())) {
         reader.send(Wire.head("GET /large?op=OPEN&data=true")).answerHead();
         Await.until(() -> strict.connections() == 0 && own.readBytes() > 0);
       }

@@ -23,15 +23,20 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
 import org.apache.pekko.stream.Attributes;
+import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.IgnoreCancel$;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.TLSProtocol.SessionBytes;
 import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
+import org.apache.pekko.stream.UniformFanOutShape;
 import org.apache.pekko.stream.javadsl.BidiFlow;
+import org.apache.pekko.stream.javadsl.Broadcast;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.GraphDSL;
 import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.TLS;
 import org.apache.pekko.stream.javadsl.TLSPlacebo;
@@ -111,10 +116,27 @@ public final class HttpConnection {
     return Flow.of(HttpRequest.class)
         .mapAsync(1, request -> answer(request, operations))
         .join(http.atop(escaping).atop(layer(tls)))
-        .joinMat(watched, Keep.right())
+        .joinMat(tls.isPresent() ? readToItsEnd(watched) : watched, Keep.right())
         .addAttributes(tls.isPresent() ? SHORT_QUEUES.and(JOINED_WRITES) : SHORT_QUEUES)
         .run(system)
         .whenComplete((done, never) -> end());
+  }
+
+  /**
+   * TLS stops reading once the last answer is out. The socket would then be reset under a client
+   * that still sends its upload, and that client would never read why it was refused. The wait for
+   * the next request limits how long it may go on.
+   */
+  private static <M> Flow<ByteString, ByteString, M> readToItsEnd(
+      Flow<ByteString, ByteString, M> socket) {
+    return socket.via(
+        GraphDSL.create(
+            graph -> {
+              UniformFanOutShape<ByteString, ByteString> both =
+                  graph.add(Broadcast.<ByteString>create(2, false));
+              graph.from(both.out(1)).to(graph.add(Sink.<ByteString>ignore()));
+              return FlowShape.of(both.in(), both.out(0));
+            }));
   }
 
   private static CompletionStage<Done> quietly(CompletionStage<Done> end) {
