@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -28,6 +30,8 @@ public final class AuditLog implements Extension {
   public static final String NAME = "audit";
 
   private static final Duration RETRY = Duration.ofSeconds(5);
+  private static final String DROPPED =
+      "has dropped the lines of %s-* before %s; troupe.node.audit.files keeps more";
 
   /** Asks for the next lines of one kind. */
   @Growing
@@ -98,11 +102,24 @@ public final class AuditLog implements Extension {
     if (writer == null) { // a kind of a later release
       return new Page("", 0, 0, false, "");
     }
-    long unwritten = writer.flush();
+    return page(writer.files(), writer.flush(), read);
+  }
+
+  /** Without a time, the reader asks for what there is, and misses no dropped line. */
+  static Page page(LineFiles files, long unwritten, Read read) {
     try {
-      LineFiles.Piece piece = writer.files().read(read.file(), read.offset(), read.sinceMillis());
+      LineFiles.Piece piece = files.read(read.file(), read.offset(), read.sinceMillis());
+      String since = AuditLine.time(Instant.ofEpochMilli(read.sinceMillis()));
+      Optional<String> dropped =
+          (read.file() == 0 && read.sinceMillis() > 0
+                  ? files.keptSince()
+                  : Optional.<String>empty())
+              .filter(oldest -> since.compareTo(oldest) < 0)
+              .map(oldest -> DROPPED.formatted(read.kind(), oldest));
       String problem =
-          unwritten == 0 || piece.more() ? "" : "cannot write " + unwritten + " lines to its disk";
+          unwritten == 0 || piece.more()
+              ? dropped.orElse("")
+              : "cannot write " + unwritten + " lines to its disk";
       return new Page(piece.lines(), piece.file(), piece.offset(), piece.more(), problem);
     } catch (IOException | UncheckedIOException e) {
       return new Page("", 0, 0, false, "cannot read its files: " + e);

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -121,6 +122,13 @@ final class LineFiles {
 
   private static FileAttribute<?> mode(String text) {
     return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
+  }
+
+  /** The time of the oldest line, once older files have been dropped. */
+  Optional<String> keptSince() throws IOException {
+    return numbers().stream().findFirst().orElse(1L) == 1
+        ? Optional.empty()
+        : read(0, 0, 0).lines().lines().findFirst().flatMap(AuditLine::timeOf);
   }
 
   /** The lines from this place on. It passes over files that were last written before the time. */

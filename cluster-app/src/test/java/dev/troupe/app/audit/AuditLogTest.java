@@ -45,10 +45,8 @@ class AuditLogTest {
 
   private AuditReader reader(long since, long until, String... nodes) throws IOException {
     AuditReader.Pages pages =
-        (node, kind, file, offset) -> {
-          LineFiles.Piece piece = files(node, kind).read(file, offset, 0);
-          return new AuditLog.Page(piece.lines(), piece.file(), piece.offset(), piece.more(), "");
-        };
+        (node, kind, file, offset) ->
+            AuditLog.page(files(node, kind), 0, new AuditLog.Read(null, kind, file, offset, since));
     return new AuditReader(
         List.of(nodes), pages, Instant.ofEpochMilli(since), Instant.ofEpochMilli(until));
   }
@@ -67,7 +65,7 @@ class AuditLogTest {
   void aLineSaysWhoWhenAndFromWhere() {
     assertThat(
             new String(
-                AuditLine.of(Instant.EPOCH, "n1", deletion("/a\n\"\u202e").with("user", "eve")),
+                AuditLine.of(Instant.EPOCH, "n1", deletion("/a\n\"\u202e/").with("user", "eve")),
                 UTF_8))
         .isEqualTo(
             """
@@ -87,7 +85,10 @@ class AuditLogTest {
           .forEach(c -> text.append((char) c));
       List<String> many = Collections.nCopies(random.nextInt(1_000), text.toString());
       byte[] bytes =
-          AuditLine.of(Instant.EPOCH, "n1", deletion(text.toString()).with("inputs", many));
+          AuditLine.of(
+              Instant.EPOCH,
+              "n1",
+              deletion("/").with("path", text.toString()).with("inputs", many));
       String line = new String(bytes, UTF_8);
       assertThat(bytes.length).as("seed %d", seed).isLessThan(AuditLine.MOST_BYTES);
       assertThat(line).as("seed %d", seed).matches("[ -\\x7f]*\n");
@@ -121,6 +122,12 @@ class AuditLogTest {
     assertThat(values(reader(0, 10_000, "n1"), "action"))
         .startsWith("user-add", "login-refused")
         .hasSizeBetween(700, 1_500);
+    assertThat(reader(0, 10_000, "n1").problems()).isEmpty();
+    assertThat(reader(2_900, 10_000, "n1").problems()).isEmpty();
+    assertThat(reader(100, 10_000, "n1").problems())
+        .singleElement()
+        .asString()
+        .startsWith("n1 has dropped the lines of logins-* before 1970-01-01T00:00:0");
   }
 
   @Test
@@ -159,7 +166,7 @@ class AuditLogTest {
     Path obstacle = Files.createFile(top.resolve("n1"));
     LineFiles roomy = new LineFiles(obstacle, "work", new AuditSettings(2, 4 << 20));
     AuditWriter writer = new AuditWriter(roomy, "n1", () -> Instant.EPOCH, false);
-    AuditEvent event = deletion("/".repeat(4_000));
+    AuditEvent event = deletion("/a".repeat(2_000));
     for (int i = 0; i < 300; i++) {
       writer.write(event);
     }

@@ -28,7 +28,9 @@ public record AuditEvent(Action action, Origin origin, Map<String, Object> detai
 
   /** The deletion of a folder with all that is in it. */
   public static AuditEvent folderDeleted(Origin origin, String system, String path) {
-    return of(Action.FOLDER_DELETE, origin).with("system", system).with("path", path);
+    String plain =
+        path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+    return of(Action.FOLDER_DELETE, origin).with("system", system).with("path", plain);
   }
 
   /** The same with a further field. */
