@@ -77,6 +77,7 @@ final class GfsGateway implements AutoCloseable {
         in -> uploads.begin(in.user(), confined(writer.get(), in).appendTo(in.text(0))));
     gateway.on("piece", in -> uploads.add(in.user(), in.number(0), in.bytes()));
     gateway.on("end", in -> uploads.end(in.user(), in.number(0)));
+    gateway.on("abort", in -> uploads.abort(in.user(), in.number(0)));
     gateway.on("append", this::append);
   }
 

@@ -32,6 +32,18 @@ record RemoteUpload(
   private record State(ByteString unsent, Optional<Reply> session) {}
 
   Sink<ByteString, CompletionStage<FileStatus>> sink() {
+    return Sink.fromMaterializer((materializer, attributes) -> abortedUnlessEnded())
+        .mapMaterializedValue(started -> started.thenCompose(file -> file));
+  }
+
+  private Sink<ByteString, CompletionStage<FileStatus>> abortedUnlessEnded() {
+    UploadAbort abort = new UploadAbort(client);
+    return new RemoteUpload(client, path, () -> begin.get().thenApply(abort::arm), whole)
+        .pieces()
+        .mapMaterializedValue(abort::ifFailed);
+  }
+
+  private Sink<ByteString, CompletionStage<FileStatus>> pieces() {
     return Flow.of(ByteString.class)
         .filter(ByteString::nonEmpty)
         .keepAlive(UploadSessions.IDLE.dividedBy(4), ByteString::emptyByteString)

@@ -116,6 +116,13 @@ final class UploadSessions {
     return session.file().copy();
   }
 
+  /** Gives the file up at once, so that it no longer counts for its folder's quota. */
+  CompletionStage<Done> abort(Login user, long number) {
+    Session session = find(user, number);
+    session.pieces().fail(new IllegalStateException("the upload was interrupted"));
+    return session.file().handle((status, failure) -> Done.done());
+  }
+
   private Session find(Login user, long number) {
     Session session = sessions.get(number);
     if (session == null || !session.user().equals(user.id())) {

@@ -15,6 +15,7 @@ import dev.troupe.app.ops.NodeRoutes;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.WriteOptions;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,10 +28,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -282,6 +286,31 @@ class LoginTest {
         .contains("quota of /home/bob/small")
         .doesNotContain(" times");
     assertThat(as("bob", 0, "gfs ls /home/bob/small")).doesNotContain("out");
+  }
+
+  @Test
+  void anUploadThatBreaksOffFreesItsQuotaAtOnce() {
+    as("ann", 0, "gfs mkdir /home/ann/broken");
+    as("admin", 0, "gfs quota set /home/ann/broken --bytes 25MiB");
+    try (GfsConnection ann = GfsConnection.throughNode(cluster("ann"))) {
+      IntFunction<FileStatus> breakingAt =
+          piece ->
+              GfsConnection.await(
+                  Source.range(1, 24)
+                      .map(
+                          number -> {
+                            if (number == piece) {
+                              throw new IllegalStateException("the disk is gone");
+                            }
+                            return ByteString.fromArray(new byte[1 << 20]);
+                          })
+                      .runWith(
+                          ann.gfs()
+                              .write("/home/ann/broken/a", new WriteOptions(false, 1, 1 << 20)),
+                          ann.system()));
+      assertThatThrownBy(() -> breakingAt.apply(24)).hasMessageContaining("the disk is gone");
+      assertThat(breakingAt.apply(0).length()).isEqualTo(24 << 20);
+    }
   }
 
   @Test
