@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +115,23 @@ class PipelineStagesTest {
   void aStageIsRefusedWhileNoWorkerIsUpgraded() {
     try (OneOwner jobs = world("n1", "n2", "n3")) {
       assertThatThrownBy(() -> run(jobs, 1)).hasMessageContaining("finish the upgrade");
+    }
+  }
+
+  @Test
+  void aStageWithNewOperatorsRunsOnlyOnWorkersThatHaveThem() {
+    try (OneOwner jobs = new OneOwner(disks, "PipelineStagesTest")) {
+      List.of("n2", "n3").forEach(node -> jobs.world.makeOld(node, JobFormat.PIPELINES));
+      jobs.putText("/text", 1_000);
+      jobs.world.store.put(JAR, new byte[] {1});
+      jobs.world.sim.runFor(Duration.ofSeconds(1));
+      Map<String, String> parameters = new TreeMap<>(stage(1).parameters());
+      parameters.put(JobFormat.NEEDS_TABLES, "true");
+
+      jobs.ask(client -> client.submit("stage", stage(1).withParameters(parameters)));
+
+      assertThat(jobs.awaitEnd("stage", LIMIT).phase()).isEqualTo(JobPhase.DONE);
+      assertThat(folders(jobs)).extracting(Path::getParent).containsOnly(jobs.world.disk("n1"));
     }
   }
 

@@ -145,11 +145,17 @@ final class Drivers {
     }
     ToLongFunction<String> drivers = node -> taken.stream().filter(node::equals).count();
     int extra = isFirst ? FOR_FIRST_CHAINS : 0;
-    return present().stream()
-        .filter(worker -> worker.format() >= JobFormat.PIPELINES && worker.slots() > 0)
+    List<WorkerReport> able =
+        present().stream()
+            .filter(worker -> worker.format() >= JobFormat.PIPELINES && worker.slots() > 0)
+            .filter(worker -> worker.takesOwnerOf(chain.id()))
+            .toList();
+    // Only its driver finds out whether a chain's code needs the classes of this release.
+    boolean anyIsNew = able.stream().anyMatch(worker -> worker.format() >= JobFormat.TABLES);
+    return able.stream()
+        .filter(worker -> worker.format() >= JobFormat.TABLES || !anyIsNew)
         .filter(
             w -> drivers.applyAsLong(w.worker().node()) < Math.max(FOR_A_WORKER, w.slots()) + extra)
-        .filter(worker -> worker.takesOwnerOf(chain.id()))
         .map(worker -> worker.worker().node())
         .min(
             Comparator.<String, Boolean>comparing(chain.driver().node()::equals)

@@ -23,8 +23,8 @@ public final class JobFormat {
   public static final int PIPELINES = 4;
 
   /**
-   * A worker reports it if it knows deletion vectors, column mapping and the jobs of {@code troupe
-   * table}, which c132f717 does not.
+   * A worker reports it if it knows deletion vectors, column mapping, the jobs of {@code troupe
+   * table} and pipelines with such operators as ranks, which c132f717 does not.
    */
   public static final int TABLES = 5;
 

@@ -204,4 +204,43 @@ class SqlOperatorsTest {
       }
     }
   }
+
+  static final class Copied extends Query {
+    @Override
+    public Output define(Inputs in) {
+      return in.lines().write(TEXT);
+    }
+  }
+
+  @Test
+  void onlyAPlanWithNewerClassesIsKeptFromOlderWorkers() {
+    List<Pipeline> newer =
+        List.of(
+            new Copied(),
+            in ->
+                in.read(Real.class)
+                    .aggregate(ifAny(median(Real::x)))
+                    .map(Optional::isEmpty)
+                    .write(TEXT),
+            in ->
+                in.read(Real.class).aggregate(collect(Real::x)).map(all -> all.size()).write(TEXT),
+            in -> in.lines().semiJoin(in.lines(), a -> a, b -> b).write(TEXT),
+            in -> in.lines().crossJoin(in.lines(), (a, b) -> a + b).write(TEXT),
+            in ->
+                in.read(Whole.class)
+                    .groupBy(Whole::n)
+                    .rank(ascending(Whole::n), (row, rank) -> rank)
+                    .write(TEXT),
+            in -> Output.all(Map.of("one", in.lines().write(TEXT))));
+    Pipeline older =
+        in ->
+            in.lines()
+                .join(in.lines(), a -> a, b -> b, (a, b) -> a + b)
+                .aggregate(count())
+                .write(TEXT);
+    Parameters none = new Parameters(Map.of());
+
+    assertThat(newer).allMatch(pipeline -> Inputs.plan(pipeline, 1, none).needsNewWorkers());
+    assertThat(Inputs.plan(older, 1, none).needsNewWorkers()).isFalse();
+  }
 }

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
@@ -11,6 +12,8 @@ import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
 import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
 import dev.troupe.mapreduce.MapReduceKryo;
 import dev.troupe.mapreduce.MapReduceMessage.FromDriver;
+import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -19,8 +22,10 @@ import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.DriverCall.Kind;
 import dev.troupe.mapreduce.chain.RegisteredChain.Driver;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Address;
 import dev.troupe.net.NetKryo;
+import dev.troupe.net.NodeClock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,5 +91,35 @@ class ChainRulesTest {
                 decide(2, DriverCall.of(Kind.DELETE, 2)),
                 decide(2, DriverCall.run(3, 3, Optional.of(SPEC)))))
         .hasOnlyElementsOfType(ChainRules.Fail.class);
+  }
+
+  @Test
+  void aWorkerOfTheLastReleaseDrivesNoChainBesideANewOne() {
+    MapReduceSettings settings =
+        MapReduceSettings.of(
+            ConfigFactory.parseString(
+                    "troupe.mapreduce.heartbeat-interval = 1m, troupe.mapreduce.worker-timeout = 1h")
+                .withFallback(ConfigFactory.load()));
+    KnownWorkers workers = new KnownWorkers(NodeClock.system(), settings);
+    Drivers drivers = new Drivers(NodeClock.system(), settings, workers);
+
+    workers.take(report("n1", JobFormat.PIPELINES));
+    assertThat(drivers.choose(state.chains().get(CHAIN), List.of(), true)).contains("n1");
+    workers.take(report("n2", JobFormat.TABLES));
+    assertThat(drivers.choose(state.chains().get(CHAIN), List.of("n2"), true)).contains("n2");
+  }
+
+  private static WorkerReport report(String node, int format) {
+    return new WorkerReport(
+        new Address(node, "host", 1, "worker"),
+        1,
+        1,
+        "",
+        2,
+        List.of(),
+        format,
+        List.of(),
+        0,
+        List.of());
   }
 }

@@ -114,7 +114,11 @@ public final class Review {
               site -> warnings.add(site + ": a time here " + ParquetValues.NANOSECONDS_AHEAD));
     }
     return new ReviewedPlan(
-        plan, pipeline.getClass().getName(), List.copyOf(warnings), needsMicroseconds);
+        plan,
+        pipeline.getClass().getName(),
+        List.copyOf(warnings),
+        needsMicroseconds,
+        NewerCode.isIn(plan, pipeline));
   }
 
   private static boolean writesMicroseconds(Destination.Result result, Parameters parameters) {

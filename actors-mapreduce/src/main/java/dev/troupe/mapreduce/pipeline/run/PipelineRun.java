@@ -18,6 +18,7 @@ import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.InputCheck;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.time.Duration;
@@ -45,10 +46,12 @@ public final class PipelineRun {
 
   private final Plan plan;
   private final ChainRun chain;
+  private final boolean needsNewWorkers;
   private final Map<Integer, Steps.Step> done = new TreeMap<>();
   private final SortedMap<String, Long> summary = new TreeMap<>();
 
-  private PipelineRun(Plan plan, ChainRun chain) {
+  private PipelineRun(Plan plan, ChainRun chain, boolean needsNewWorkers) {
+    this.needsNewWorkers = needsNewWorkers;
     this.plan = plan;
     this.chain = chain;
   }
@@ -82,7 +85,7 @@ public final class PipelineRun {
             .writtenEarlier(path)
             .map(it -> Plan.of(it, loader, same -> same))
             .orElse(plan);
-    PipelineRun run = new PipelineRun(first, chain);
+    PipelineRun run = new PipelineRun(first, chain, reviewed.needsNewWorkers());
     // Nobody may watch a run in the background begin, so its summary has them too.
     warnings.stream()
         .limit(MOST_WARNINGS)
@@ -116,6 +119,9 @@ public final class PipelineRun {
   private Steps.Step run(Stage stage, String path, boolean single) throws InterruptedException {
     StageJob job = new StageJob(plan, stage, path, done, single, chain.backend().outputForName());
     Map<String, String> parameters = job.inherited(chain.parameters(), chain.backend().output());
+    if (needsNewWorkers) {
+      parameters.put(JobFormat.NEEDS_TABLES, "true");
+    }
     ListRun lists = ListRun.of(chain.parameters());
     if (lists != null) {
       lists.replaceMissingFormat(stage.number(), parameters);
