@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.cluster;
 
+import dev.troupe.gfs.FileKind;
+import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobPhase;
@@ -119,8 +121,7 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client)
       return CompletableFuture.failedFuture(new IllegalStateException(ended.job() + why));
     }
     return Source.completionStage(gfs.list(ended.outputFolder()))
-        .mapConcat(files -> files)
-        .filterNot(file -> file.path().startsWith(ended.outputFolder() + "/.troupe-"))
+        .mapConcat(files -> withoutFolders(ended, files))
         .mapAsync(
             1,
             file ->
@@ -134,5 +135,21 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client)
                     StandardCharsets.UTF_8))
         .mapConcat(text -> text.lines().toList())
         .runWith(Sink.seq(), system);
+  }
+
+  /** The lines of several outputs, or of folders by a column, would not tell where they belong. */
+  private static List<FileStatus> withoutFolders(JobStatus ended, List<FileStatus> listed) {
+    List<FileStatus> files =
+        listed.stream()
+            .filter(file -> !file.path().startsWith(ended.outputFolder() + "/.troupe-"))
+            .toList();
+    for (FileStatus file : files) {
+      if (file.kind() == FileKind.FOLDER) {
+        throw new IllegalStateException(
+            "%s has written folders such as %s, and outputLines takes only one output of text; read each folder with Gfs.list and Gfs.readString"
+                .formatted(ended.job(), file.path()));
+      }
+    }
+    return files;
   }
 }

@@ -171,7 +171,7 @@ public final class MapReduceNode implements Extension {
    * output with {@link dev.troupe.gfs.Gfs#read(String)}.
    *
    * @param ended unless the job is done, the stage fails with an {@link IllegalStateException} that
-   *     has the job's error
+   *     has the job's error. It also fails so if the output has folders, as several outputs are.
    */
   public CompletionStage<List<String>> outputLines(JobStatus ended) {
     return jobs.get().outputLines(ended);

@@ -228,6 +228,8 @@ class BackgroundChainTest {
     assertThat(await(gfs.list("/two")))
         .extracting(file -> file.path())
         .containsExactly("/two/length", "/two/same");
+    assertThatThrownBy(() -> await(jobs.outputLines(ended)))
+        .hasMessageContaining("folders such as /two/length");
     assertThat(DRIVERS).hasValue(2);
   }
 
