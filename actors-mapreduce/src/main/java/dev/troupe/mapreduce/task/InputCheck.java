@@ -171,7 +171,7 @@ public final class InputCheck {
     List<String> ofFolders = List.copyOf(FolderColumns.of(path).keySet());
     try {
       for (Column component : components) {
-        int index = ColumnNames.find(own, component.name());
+        int index = ColumnNames.findInFile(own, Set.copyOf(ofFolders), component.name());
         // An Optional fits a column of any type whose values are all missing.
         if (component.optional()) {
           continue;

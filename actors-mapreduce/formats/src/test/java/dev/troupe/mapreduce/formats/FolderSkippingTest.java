@@ -198,4 +198,15 @@ class FolderSkippingTest {
     assertThatThrownBy(() -> run("in", where(is("shopId", 2L))))
         .hasMessageContainingAll("shopId=first", "is no number");
   }
+
+  @Test
+  void aFolderWithTheVeryNameWinsOverAColumnWithALikeOne() throws Exception {
+    List<Column> columns = List.of(Column.of("_id", Kind.LONG));
+    parquet("in/id=7/a", columns, 1L);
+    parquet("in/id=8/a", columns, 7L);
+    jobs.file("in/id=9/a", "_id\n7\n");
+
+    assertThat(run("in").ids()).containsExactly(7L, 8L, 9L);
+    assertThat(run("in", where(is("id", 7L)))).isEqualTo(new Result(List.of(7L), 2, 0));
+  }
 }

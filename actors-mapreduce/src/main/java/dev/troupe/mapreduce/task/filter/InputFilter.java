@@ -67,10 +67,21 @@ public final class InputFilter {
     String folder = path.substring(0, path.lastIndexOf('/') + 1);
     try {
       return failedByFolder.computeIfAbsent(folder, this::failedColumns).stream()
-          .anyMatch(column -> ColumnNames.find(columns, column) < 0);
+          .anyMatch(column -> storedIndex(path, columns, column) < 0);
     } catch (BadValue ambiguous) {
       return false;
     }
+  }
+
+  /**
+   * The index of the file's column from which its rows get the values of a term's column; -1 if a
+   * folder or the log may give them. Throws a {@link BadValue} if several match.
+   */
+  public int storedIndex(String path, List<String> stored, String column) {
+    if (ColumnNames.haveOneInCommon(LoggedFiles.partitionColumns(parameters), List.of(column))) {
+      return -1;
+    }
+    return ColumnNames.findInFile(stored, FolderColumns.of(path).keySet(), column);
   }
 
   /** Whether no row matches in a file whose rows all have these plain values, or nulls. */

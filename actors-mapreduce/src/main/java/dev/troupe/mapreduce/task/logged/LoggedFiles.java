@@ -51,6 +51,9 @@ public final class LoggedFiles {
    */
   private static final String MAPPING = "job.input.column-mapping";
 
+  /** The parameter with the partition columns, by whose bounds in a file nothing may be skipped. */
+  private static final String PARTITIONS = "job.input.partition-columns";
+
   /** Each order of a task has the parameters. */
   private static final int LONGEST_MAPPING = 64 << 10;
 
@@ -71,6 +74,15 @@ public final class LoggedFiles {
   /** The parameters that the job of one input needs besides the side file's name. */
   public static Map<String, String> parameters(SortedMap<String, LoggedFile> files) {
     Map<String, String> parameters = new TreeMap<>();
+    List<String> partitions =
+        files.values().stream()
+            .flatMap(file -> file.partition().keySet().stream())
+            .distinct()
+            .sorted()
+            .toList();
+    if (!partitions.isEmpty()) {
+      parameters.put(PARTITIONS, PlainText.json(partitions));
+    }
     if (files.values().stream().anyMatch(LoggedFile::needsNewTasks)) {
       parameters.put(JobFormat.NEEDS_TABLES, "true");
     }
@@ -85,6 +97,13 @@ public final class LoggedFiles {
       parameters.put(MAPPING, alike && text.length() <= LONGEST_MAPPING ? text : "");
     }
     return parameters;
+  }
+
+  /** The columns whose values a log gives to some of the input's files. */
+  public static List<String> partitionColumns(Map<String, String> parameters) {
+    return JsonValue.parse(parameters.getOrDefault(PARTITIONS, "[]")).asList().stream()
+        .map(JsonValue::asString)
+        .toList();
   }
 
   /** The parameters of a job that reads files with this mapping before they are in their table. */

@@ -65,7 +65,7 @@ final class RecordRowReader extends RowReader {
     conversion = new Conversion(ofFile, Conversion.Aim.RECORDS);
     List<String> names = ColumnNames.of(columns);
     for (int i = 0; i < sources.length; i++) {
-      sources[i] = ColumnNames.find(names, fields.get(i).name());
+      sources[i] = ColumnNames.findInFile(names, folders.keySet(), fields.get(i).name());
       if (sources[i] < 0) {
         constants[i] = fromFolder(fields.get(i), names);
       } else {

@@ -50,6 +50,16 @@ public final class ColumnNames {
     return first;
   }
 
+  /**
+   * Likewise among a file's own columns. They win over its folders, but one that is only like the
+   * name does not win over a folder that has it: {@code id} is not {@code _id=7}.
+   */
+  public static int findInFile(List<String> names, Set<String> folders, String wanted) {
+    return folders.contains(wanted) && names.stream().noneMatch(wanted::equalsIgnoreCase)
+        ? -1
+        : find(names, wanted);
+  }
+
   public static BadValue missing(String wanted, List<String> names) {
     return new BadValue(
             "there is no such column among %s; name it with @ColumnName, or make it an Optional if it may be missing"

@@ -7,7 +7,6 @@ import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.filter.RowFilter.Term;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column.Kind;
-import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Rows;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -55,7 +54,7 @@ final class GroupFilter {
     Meaning meaning = footer.metadata().meaning();
     for (Term term : filter.terms()) {
       try {
-        int index = ColumnNames.find(names, term.column());
+        int index = filter.storedIndex(path, names, term.column());
         SchemaNode leaf = index >= 0 && index < stored.size() ? stored.get(index) : null;
         if (leaf != null && leaf.isLeaf() && !leaf.isRepeated()) {
           StoredType plain = LeafType.of(leaf.element());
