@@ -74,6 +74,6 @@ def rights():
         be('reader')
         assert json.loads(troupe('table', 'describe', '--json', '/lake/shared@v2'))['rows'] == 4
         versions = json.loads(troupe('table', 'history', '--json', '/lake/shared'))['versions']
-        assert [version['user'] for version in versions] == ['writer'] * 3 + [None], versions
+        assert [version['user'] for version in versions] == ['writer'] * 3 + ['(administrator)'], versions
     finally:
         del os.environ['TROUPE_USER_FILE']

@@ -3,12 +3,10 @@ package dev.troupe.mapreduce.commit;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.table.FolderColumns;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -108,21 +106,8 @@ final class ReplaceRules {
             one ->
                 strings.contains(one.getKey()) && one.getValue() != null
                     ? "'" + one.getValue()
-                    : looseValue(one.getValue()))
+                    : FolderColumns.looseValue(one.getValue()))
         .toList();
-  }
-
-  private static String looseValue(String value) {
-    if (value == null || value.matches("NULL|(?i:true|false)")) {
-      return String.valueOf(value).toLowerCase(Locale.ROOT);
-    } else if (value.matches("-?\\d{1,40}(\\.\\d{1,40})?")) {
-      return new BigDecimal(value).stripTrailingZeros().toPlainString();
-    } else if (value.matches("\\d{4}[-/]\\d\\d?[-/]\\d\\d?")) {
-      return value.replaceAll("[-/]0?", "-");
-    }
-    return value.matches("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+Z?")
-        ? value.replaceAll("\\D", "").replaceAll("0+$", "") + "T"
-        : "'" + value;
   }
 
   /**

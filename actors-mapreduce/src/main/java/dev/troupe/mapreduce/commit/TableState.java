@@ -67,6 +67,13 @@ public record TableState(
     return hasLog() ? file.partition() : PlainText.json(FolderColumns.of(file.partition() + "/"));
   }
 
+  /** Whether the column stands only in the names of folders, and no file notes its type. */
+  public boolean isFolderText(String column) {
+    return !hasLog()
+        && shape.partitionedBy().contains(column)
+        && shape.columns().stream().anyMatch(one -> one.name().equals(column) && one.isUntyped());
+  }
+
   /** The input by which a job reads this version. */
   public String input() {
     return hasLog() ? path + "@v" + version.getAsLong() : path;

@@ -159,10 +159,17 @@ public record TableWrite(
     return new TableWrite(table, folder, inputs, parameters, writer, files);
   }
 
-  /** The user whose run has this folder; empty for an administrator. */
-  public static Optional<String> ownerOf(String folder) {
-    return JobOwner.of(ChainJob.owner(folder.substring(folder.lastIndexOf('/') + 1)))
-        .map(User::nameIn);
+  /**
+   * Names the user whose run has this folder; empty for a local run. No user's name has
+   * parentheses.
+   */
+  public static Optional<String> userOf(String folder) {
+    if (!folder.startsWith(JobPaths.ROOT + "/")) {
+      return Optional.empty();
+    }
+    Optional<String> owner =
+        JobOwner.of(ChainJob.owner(folder.substring(folder.lastIndexOf('/') + 1)));
+    return Optional.of(owner.map(User::nameIn).orElse("(administrator)"));
   }
 
   private static Map<String, String> joined(Map<String, String> some, Map<String, String> more) {

@@ -55,7 +55,7 @@ public final class LocalFiles {
       throw new InvalidJobException("files of records are in GFS only");
     }
     job.inputs().forEach(NativeText::fileName);
-    LoggedInput input = LocalTree.await(LoggedInput.of(new LocalTree(), job));
+    LoggedInput input = LogSource.await(LoggedInput.of(new LocalTree(), job));
     for (Entry file : input.listing().files()) {
       Path path = Path.of(file.path());
       if (file.length() == 0 && LocalTree.leadsNowhere(path)) {
@@ -64,14 +64,14 @@ public final class LocalFiles {
                 .formatted(path, Files.readSymbolicLink(path)));
       }
     }
-    return LocalTree.await(FolderSkipping.apply(job, input, new LocalTree()::read));
+    return LogSource.await(FolderSkipping.apply(job, input, new LocalTree()::read));
   }
 
   /** Gives a run's finished output its log, if it is to be a table that has one. */
   static void addLog(TableWrite write, Path output) throws IOException {
     if (write.log().isPresent()) {
       Map<String, byte[]> log =
-          LocalTree.await(
+          LogSource.await(
               TableCommitter.of(write).firstLog(new LocalTree(), write, output.toString()));
       for (Map.Entry<String, byte[]> file : log.entrySet()) {
         Path path = output.resolve(file.getKey());
@@ -85,7 +85,7 @@ public final class LocalFiles {
   static List<String> check(String input, Optional<Class<?>> row, Map<String, String> parameters)
       throws IOException {
     return InputCheck.check(
-        LocalTree.await(
+        LogSource.await(
             LoggedInput.of(new LocalTree(), List.of(NativeText.fileName(input)), parameters)),
         row,
         parameters,
@@ -109,7 +109,7 @@ public final class LocalFiles {
    */
   static List<Split> tasks(JobSpec job, InputListing listing, Path folder) throws IOException {
     SplitPlan plan = new SplitPlan(job, listing.files(), 1, FileList.isAllowed(job));
-    Set<String> packed = LocalTree.await(plan.packed(path -> LocalTree.done(() -> head(path))));
+    Set<String> packed = LogSource.await(plan.packed(path -> LocalTree.done(() -> head(path))));
     FileList list =
         FileList.of(plan.tasks(packed, Integer.MAX_VALUE), folder.toAbsolutePath().toString());
     Files.write(Path.of(list.path()), list.bytes());

@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import java.io.IOException;
@@ -80,7 +81,7 @@ record LocalSteps(
   @Override
   public List<String> files(String input) {
     try {
-      return LocalTree.await(FileWalk.inputs(new LocalTree(), List.of(input))).files().stream()
+      return LogSource.await(FileWalk.inputs(new LocalTree(), List.of(input))).files().stream()
           .map(FileTree.Entry::path)
           .toList();
     } catch (IOException e) {
@@ -112,7 +113,7 @@ record LocalSteps(
   public Optional<TableShape> loggedTable(String path) {
     LocalTree tree = new LocalTree();
     try {
-      return LocalTree.await(LoggedInput.shape(tree, tree.absolute(path)));
+      return LogSource.await(LoggedInput.shape(tree, tree.absolute(path)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
@@ -31,18 +30,6 @@ final class LocalTree implements FileTree, LogSource {
       return CompletableFuture.completedFuture(call.run());
     } catch (IOException | InvalidJobException e) {
       return CompletableFuture.failedFuture(e);
-    }
-  }
-
-  /** The result of a stage that has ended; else what it has failed with. */
-  static <T> T await(CompletionStage<T> stage) throws IOException {
-    try {
-      return stage.toCompletableFuture().join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof IOException disk) {
-        throw disk;
-      }
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
   }
 

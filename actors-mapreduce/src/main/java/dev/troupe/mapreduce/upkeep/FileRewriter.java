@@ -115,9 +115,7 @@ final class FileRewriter {
     List<Column> all = new ArrayList<>();
     List<Column> untyped = new ArrayList<>();
     for (Column column : table.shape().columns()) {
-      if (!table.hasLog()
-          && column.isUntyped()
-          && table.shape().partitionedBy().contains(column.name())) {
+      if (table.isFolderText(column.name())) {
         untyped.add(Column.of(column.name(), Column.Kind.STRING));
         all.add(Column.of(column.name(), Column.Kind.STRING));
       } else {

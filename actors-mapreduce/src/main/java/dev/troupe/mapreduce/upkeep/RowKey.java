@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.upkeep;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.task.table.AnyRow;
@@ -12,7 +13,6 @@ import dev.troupe.mapreduce.task.table.ColumnLists;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Conversion;
 import dev.troupe.mapreduce.task.table.PlainText;
-import dev.troupe.mapreduce.task.table.TableParameters;
 import java.math.BigDecimal;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -28,16 +28,27 @@ final class RowKey {
   /** The parameter with the columns, which have the table's types. */
   static final String COLUMNS = "job.table.key-columns";
 
+  /** The parameter with the table's columns whose names are like those of the key. */
+  private static final String NAMESAKES = "job.table.key-namesakes";
+
   /** Of a digest. With 128 bits, no two keys share one by chance. */
   static final int DIGITS = 32;
 
+  private static final String ADVICE =
+      ", so its rows cannot be compared, and nothing was changed; first rewrite the table with one name and one type for that column";
+
   private final List<Column> columns;
+  private final List<String> namesakes;
   private final MessageDigest sha;
   private List<Column> bound;
   private int[] places;
 
   RowKey(Parameters parameters) {
     columns = ColumnLists.parse(parameters.asMap().get(COLUMNS));
+    namesakes =
+        JsonValue.parse(parameters.asMap().get(NAMESAKES)).asList().stream()
+            .map(JsonValue::asString)
+            .toList();
     try {
       sha = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
@@ -66,13 +77,17 @@ final class RowKey {
     return found;
   }
 
-  /** The parameters by which a mapper reads only these columns. */
-  static Map<String, String> parameters(Class<?> mapper, List<Column> columns) {
+  /** The parameters from which a task makes this key. */
+  static Map<String, String> parameters(TableState table, List<Column> key) {
+    List<String> names = ColumnNames.of(key);
     return Map.of(
         COLUMNS,
-        ColumnLists.text(columns),
-        TableParameters.COLUMNS + mapper.getName(),
-        TableParameters.componentList(ColumnNames.of(columns)));
+        ColumnLists.text(key),
+        NAMESAKES,
+        PlainText.json(
+            ColumnNames.of(table.shape().columns()).stream()
+                .filter(name -> ColumnNames.haveOneInCommon(names, List.of(name)))
+                .toList()));
   }
 
   static String text(Object value) {
@@ -93,15 +108,15 @@ final class RowKey {
   /** Null stands for a missing value. */
   @SuppressWarnings("ReferenceEquality") // The rows of a file share their list.
   List<String> of(AnyRow row, String file) {
-    if (row.columns() != bound) {
-      bound = row.columns();
-      places =
-          columns.stream()
-              .mapToInt(column -> place(ColumnNames.of(bound), column.name()))
-              .toArray();
-    }
-    String[] texts = new String[places.length];
+    String[] texts = new String[columns.size()];
     try {
+      if (row.columns() != bound) {
+        places =
+            columns.stream()
+                .mapToInt(column -> place(ColumnNames.of(row.columns()), column.name()))
+                .toArray();
+        bound = row.columns();
+      }
       for (int i = 0; i < places.length; i++) {
         Object value =
             places[i] < 0
@@ -116,11 +131,47 @@ final class RowKey {
     return Arrays.asList(texts);
   }
 
-  private static int place(List<String> names, String name) {
-    return names.indexOf(
-        names.contains(name)
-            ? name
-            : names.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name));
+  /**
+   * Likewise for a row of the table. It refuses a file that stores a key in a type whose values
+   * would not equal the table's, as 17.0 is not the text 17, and the float 0.1 not the double.
+   */
+  List<String> ofStored(AnyRow row, String file) {
+    List<String> texts = of(row, file);
+    for (int i = 0; i < places.length; i++) {
+      Object value = places[i] < 0 ? null : row.values()[places[i]];
+      Column column = columns.get(i);
+      boolean comparable =
+          switch (column.kind()) {
+            case STRING -> value instanceof String || value instanceof byte[];
+            case DOUBLE -> !(value instanceof Float);
+            default -> true;
+          };
+      if (texts.get(i) != null && !comparable) {
+        throw new InvalidJobException(
+            "%s stores the column %s as %s, and the table's newest files as %s%s"
+                .formatted(
+                    file,
+                    column.name(),
+                    value.getClass().getSimpleName(),
+                    column.typeName(),
+                    ADVICE));
+      }
+    }
+    return texts;
+  }
+
+  /** All readers ignore a name's case, but only some take {@code orderId} for {@code order_id}. */
+  private int place(List<String> names, String name) {
+    if (names.contains(name)) {
+      return names.indexOf(name);
+    }
+    List<String> unknown = names.stream().filter(one -> !namesakes.contains(one)).toList();
+    int like = ColumnNames.find(unknown, name);
+    if (like >= 0 && !unknown.get(like).equalsIgnoreCase(name)) {
+      throw new BadValue("this file has '%s' instead%s".formatted(unknown.get(like), ADVICE))
+          .in(name);
+    }
+    return like < 0 ? -1 : names.indexOf(unknown.get(like));
   }
 
   String digest(List<String> texts) {

@@ -92,7 +92,7 @@ public final class RowMatch {
 
   /** Whether this row of the file goes. */
   public boolean test(AnyRow row, String file) {
-    List<String> texts = key.of(row, file);
+    List<String> texts = key.ofStored(row, file);
     return !texts.contains(null) && matches.test(texts);
   }
 }

@@ -21,8 +21,8 @@ import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Column;
-import dev.troupe.mapreduce.task.table.ColumnLists;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
+import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.TableParameters;
@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -136,12 +137,21 @@ public abstract class TableChange implements Chain {
     return all;
   }
 
-  /** Likewise for one that writes text, and reads only the key's columns. */
-  static Map<String, String> ofSearch(
-      ChainRun chain, Class<?> mapper, List<Column> key, Map<String, String> own) {
+  /** Likewise for one that compares a key. */
+  Map<String, String> ofMatching(ChainRun chain, List<Column> key, Map<String, String> own) {
     Map<String, String> all = ofJob(chain, own);
+    all.putAll(RowKey.parameters(table, key));
+    return all;
+  }
+
+  /** Likewise for one that writes text, and reads only the key's columns. */
+  Map<String, String> ofSearch(
+      ChainRun chain, Class<?> mapper, List<Column> key, Map<String, String> own) {
+    Map<String, String> all = ofMatching(chain, key, own);
     all.remove("output.compression");
-    all.putAll(RowKey.parameters(mapper, key));
+    all.put(
+        TableParameters.COLUMNS + mapper.getName(),
+        TableParameters.componentList(ColumnNames.of(key)));
     return all;
   }
 
@@ -188,6 +198,7 @@ public abstract class TableChange implements Chain {
       this.texts = texts;
       this.dryRun = dryRun;
       key = RowKey.columns(table, texts.keySet());
+      texts.forEach((column, own) -> UpkeepRules.checkSpellings(table, column, own));
     }
 
     @Override
@@ -220,7 +231,7 @@ public abstract class TableChange implements Chain {
                   RowMatch.VALUES,
                   json,
                   RowFilter.PARAMETER,
-                  UpkeepRules.filter(table, values).toParameter()));
+                  UpkeepRules.filter(values).toParameter()));
       chain.backend().rewrite(Rewrite.begun(Operation.DELETE, table));
       Steps.Step search = chain.runWith(new FindRows(), inputs(), searching);
       Map<File, Long> found = found(search);
@@ -230,12 +241,13 @@ public abstract class TableChange implements Chain {
       }
       FileRewriter rewriter = new FileRewriter(files, chain, table, List.copyOf(found.keySet()));
       Steps.Step rest =
-          rewriter.copy(
-              ofJob(chain, Map.of(RowMatch.VALUES, json, RowKey.COLUMNS, ColumnLists.text(key))),
-              Optional.empty());
+          rewriter.copy(ofMatching(chain, key, Map.of(RowMatch.VALUES, json)), Optional.empty());
 
       result =
           new Result(0, sum(found), found.size(), rewriter.gather(rest, sum(found), rest.folder()));
+      // Only their folders are known of the files that another writer adds.
+      values.keySet().removeIf(column -> !table.shape().partitionedBy().contains(column.name()));
+      searching.put(RowFilter.PARAMETER, UpkeepRules.filter(values).toParameter());
       InputFilter filter =
           InputFilter.of(
               JobBuilder.describe(
@@ -291,18 +303,14 @@ public abstract class TableChange implements Chain {
         throw new InvalidJobException(
             "an upsert takes at most 60,000,000 rows; divide the input, or replace whole folders with `mr convert`");
       }
+      checkSpellings(staged, chain.parameters().asMap());
       ColumnMapping mapping = ColumnMapping.ofOutput(chain.parameters().asMap());
       Steps.Step keys =
           chain.runWith(
               new SortKeys(),
               List.of(staged),
               ofSearch(chain, SortKeys.class, key, LoggedFiles.mappedIn(staged, mapping)));
-      Map<String, String> match =
-          Map.of(
-              SideFiles.PREFIX + RowMatch.KEYS,
-              outputOf(keys),
-              RowKey.COLUMNS,
-              ColumnLists.text(key));
+      Map<String, String> match = Map.of(SideFiles.PREFIX + RowMatch.KEYS, outputOf(keys));
       Map<File, Long> found =
           found(
               chain.runWith(
@@ -314,7 +322,7 @@ public abstract class TableChange implements Chain {
         FileRewriter rewriter = new FileRewriter(files, chain, table, List.copyOf(found.keySet()));
         written =
             rewriter.gather(
-                rewriter.copy(ofJob(chain, match), Optional.of(converted.columns())),
+                rewriter.copy(ofMatching(chain, key, match), Optional.of(converted.columns())),
                 sum(found),
                 staged);
       }
@@ -329,6 +337,16 @@ public abstract class TableChange implements Chain {
                   InputFilter.NONE,
                   Map.of("numSourceRows", added, "numTargetRowsUpdated", sum(found))));
       return converted.rows();
+    }
+
+    private void checkSpellings(String staged, Map<String, String> parameters) {
+      for (String column : ColumnNames.of(key)) {
+        if (table.isFolderText(column) && !Convert.namesType(parameters, column)) {
+          Stream<String> parts =
+              Tables.await(files.inputs(List.of(staged))).stream().map(part -> part.path());
+          UpkeepRules.checkSpellings(table, column, UpkeepRules.folderTexts(parts, column));
+        }
+      }
     }
   }
 

@@ -1,13 +1,16 @@
 package dev.troupe.mapreduce.upkeep;
 
 import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.logged.LogSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.ServiceLoader;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -20,7 +23,7 @@ public interface TableLog {
   /**
    * One version in a table's history.
    *
-   * @param user empty for an administrator, and if the writer has named none
+   * @param user empty if the writer has named none
    * @param rows of the whole table; empty if the log does not count them
    * @param change how many more than in the version before
    */
@@ -57,11 +60,25 @@ public interface TableLog {
   @InternalApi
   record Vacuumed(List<FileTree.Entry> data, List<FileTree.Entry> log) {}
 
+  /** Empty for a folder without a log. */
+  static Optional<TableLog> of(LogSource source, String folder) {
+    if (!Tables.await(source.exists(folder + "/_delta_log"))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ServiceLoader.load(TableLog.class, TableLog.class.getClassLoader())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new InvalidJobException(
+                        folder + " needs dev.troupe:actors-mapreduce-delta on the class path")));
+  }
+
   /** The newest version, unless one is named. */
   TableState open(JobFiles files, String table, OptionalLong version);
 
   /** At most so many versions, the newest first. */
-  List<Version> history(JobFiles files, String table, int most);
+  List<Version> history(LogSource source, String table, int most);
 
   /** The version that was the newest at this time. */
   long versionAt(JobFiles files, String table, Instant time);

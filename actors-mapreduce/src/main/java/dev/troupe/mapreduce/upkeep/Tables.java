@@ -5,8 +5,8 @@ import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.task.FaultException;
-import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.logged.LogSource;
+import dev.troupe.mapreduce.task.logged.SourceFile;
 import dev.troupe.mapreduce.task.rows.TableHead;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -90,16 +89,7 @@ public record Tables(JobFiles files) {
 
   /** Empty for a plain table. */
   public Optional<TableLog> log(String folder) {
-    if (!await(LogSource.of(files).exists(folder + "/_delta_log"))) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        ServiceLoader.load(TableLog.class, TableLog.class.getClassLoader())
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new InvalidJobException(
-                        folder + " needs dev.troupe:actors-mapreduce-delta on the class path")));
+    return TableLog.of(LogSource.of(files), folder);
   }
 
   /** For work that a plain table cannot do. */
@@ -167,20 +157,7 @@ public record Tables(JobFiles files) {
     if (file == null) {
       return List.of();
     }
-    RandomInput bytes =
-        new RandomInput() {
-          @Override
-          public long length() {
-            return file.bytes();
-          }
-
-          @Override
-          public void read(long offset, byte[] into, int at, int count) {
-            byte[] read =
-                await(files.read(new Split(file.path(), offset, offset + count, file.bytes())));
-            System.arraycopy(read, 0, into, at, count);
-          }
-        };
+    RandomInput bytes = new SourceFile(LogSource.of(files), file.path(), file.bytes(), 0);
     try {
       return TableHead.of(file.path(), bytes, Map.of(), SAMPLE).columns().stream()
           .map(column -> column.with(column.name(), true))

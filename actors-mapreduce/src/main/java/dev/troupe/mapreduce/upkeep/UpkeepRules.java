@@ -8,16 +8,21 @@ import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
-import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Conversion;
 import dev.troupe.mapreduce.task.table.FileFacts;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.Scalars;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides which tables and files are rewritten. A refusal is an {@link InvalidJobException}. */
 final class UpkeepRules {
@@ -99,13 +104,11 @@ final class UpkeepRules {
   }
 
   /** Lets a job skip the folders and row groups that have none of a column's values. */
-  static RowFilter filter(TableState table, Map<Column, List<Object>> values) {
+  static RowFilter filter(Map<Column, List<Object>> values) {
     List<RowFilter.Term> terms = new ArrayList<>();
     values.forEach(
         (column, own) -> {
-          if (column.kind() != Column.Kind.BYTES
-              && own.size() <= MOST_FILTERED
-              && !isMistakable(table, column.name())) {
+          if (column.kind() != Column.Kind.BYTES && own.size() <= MOST_FILTERED) {
             terms.add(
                 new RowFilter.Term(
                     column.name(),
@@ -118,14 +121,32 @@ final class UpkeepRules {
   }
 
   /**
-   * A filter matches names loosely. In a file that does not store the column of its folder, {@code
-   * _day}, it would go by the bounds of {@code day}.
+   * Refuses a value that the table's folders have only in another spelling, such as {@code 01} for
+   * {@code 1}. A column that no file notes is compared as text, so its rows would be missed.
    */
-  private static boolean isMistakable(TableState table, String column) {
-    List<String> others = new ArrayList<>(ColumnNames.of(table.shape().columns()));
-    others.remove(column);
-    return table.shape().partitionedBy().contains(column)
-        && ColumnNames.haveOneInCommon(others, List.of(column));
+  static void checkSpellings(TableState table, String column, Collection<String> texts) {
+    if (!table.isFolderText(column)) {
+      return;
+    }
+    Set<String> there = folderTexts(table.files().stream().map(File::path), column);
+    Map<String, String> alike = new HashMap<>();
+    there.forEach(text -> alike.put(FolderColumns.looseValue(text), text));
+    for (String text : texts) {
+      String other = alike.get(FolderColumns.looseValue(text));
+      if (other != null && !there.contains(text)) {
+        throw new InvalidJobException(
+            "the folders of %s have %s=%s and not %s, and no file notes whether those are one value, so nothing was changed; write it as they do"
+                .formatted(table.path(), column, other, text));
+      }
+    }
+  }
+
+  /** The values that the folders in these paths give a column. */
+  static Set<String> folderTexts(Stream<String> paths, String column) {
+    return paths
+        .map(path -> FolderColumns.of(path).get(column))
+        .filter(Objects::nonNull)
+        .collect(Collectors.toSet());
   }
 
   /** Refuses a new file that stores a column of an old one in another way. */

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.child.Frames;
 import dev.troupe.mapreduce.task.rows.TableHead;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.PlainText;
+import dev.troupe.mapreduce.upkeep.TableLog;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReaderMain {
   private static final int ROWS = 20;
+  private static final int VERSIONS = 20;
   private static final int MOST_COLUMNS = 200;
   private static final int LONGEST_CELL = 200;
   private static final int LETTERS_OF_A_ROW = 10_000;
@@ -79,15 +81,17 @@ final class ReaderMain {
     return json;
   }
 
-  private static List<?> versions(NodeFiles files, String table) throws IOException {
-    return LatestVersions.of(files, table).stream()
+  private static List<?> versions(NodeFiles files, String folder) {
+    String table = folder.replaceFirst("/$", "");
+    return TableLog.of(files, table).stream()
+        .flatMap(log -> log.history(files, table, VERSIONS).stream())
         .map(
             it ->
                 Map.of(
                     "number",
                     String.valueOf(it.number()),
                     "millis",
-                    it.millis(),
+                    it.time().toEpochMilli(),
                     "operation",
                     cut(it.operation(), LONGEST_CELL)))
         .toList();

@@ -87,7 +87,7 @@ public final class TrialRun implements Chain {
   }
 
   private Shown read(String folder) throws IOException {
-    List<FileTree.Entry> parts = FirstRows.await(files.listing(List.of(folder))).files();
+    List<FileTree.Entry> parts = LogSource.await(files.listing(List.of(folder))).files();
     if (parts.stream().allMatch(part -> PreviewRules.isNameOfTable(part.path()))) {
       FirstRows table = FirstRows.read(files, folder, Map.of(), rows);
       return new Shown(Optional.of(table), table.lines());
@@ -98,7 +98,7 @@ public final class TrialRun implements Chain {
         int length = (int) Math.min(part.length(), TEXT_BYTES);
         boolean whole = length == part.length();
         byte[] bytes =
-            FirstRows.await(files.read(new Split(part.path(), 0, length, part.length())));
+            LogSource.await(files.read(new Split(part.path(), 0, length, part.length())));
         String text = PreviewRules.text(bytes, whole).orElseThrow(TrialRun::unreadable);
         (whole ? text : text + "...").lines().limit((long) rows - lines.size()).forEach(lines::add);
         if (!whole) {

@@ -9,6 +9,7 @@ import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.TextTable;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobRefusedException;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -64,21 +64,10 @@ abstract class TableBase implements Callable<Integer> {
     }
   }
 
-  /**
-   * Prints cells in columns. Other programs have written them, so control characters become spaces.
-   */
+  /** Prints cells in columns. */
   final void say(List<List<String>> rows) {
-    int[] widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
-    for (List<String> row : rows) {
-      IntStream.range(0, row.size())
-          .forEach(i -> widths[i] = Math.max(widths[i], row.get(i).length()));
-    }
-    for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder();
-      IntStream.range(0, row.size())
-          .forEach(
-              i -> line.append(row.get(i)).append(" ".repeat(widths[i] + 2 - row.get(i).length())));
-      say(line.toString().replaceAll("\\p{Cc}", " ").stripTrailing());
+    if (!rows.isEmpty()) {
+      TextTable.of(rows).lines().forEach(this::say);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.upkeep.TableLog;
 import dev.troupe.mapreduce.upkeep.Tables;
 import java.time.Duration;
@@ -62,7 +63,8 @@ final class VersionCommands {
       ArrayNode all = result.put("table", table).putArray("versions");
       List<List<String>> lines = new ArrayList<>();
       lines.add(List.of("VERSION", "TIME", "USER", "OPERATION", "KEY", "ROWS", "CHANGE"));
-      for (TableLog.Version one : tables.requiredLog(table).history(tables.files(), table, limit)) {
+      for (TableLog.Version one :
+          tables.requiredLog(table).history(LogSource.of(tables.files()), table, limit)) {
         all.addObject()
             .put("version", one.number())
             .put("time", one.time().toString())

@@ -388,21 +388,31 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
 
   /**
    * Rewritten rows keep their partition's texts, since a time without a zone means what its reader
-   * says.
+   * says. So they join those of a time with a zone only if the user has named that of the table.
    */
   private Map<List<String>, Action> rewrittenPartitions(Parts parts) {
-    Map<List<String>, Action> texts = new HashMap<>();
-    if (write.rewrite().isPresent()) {
-      PartitionValues values = new PartitionValues(table, new Parameters(write.parameters()));
-      table.files().stream()
-          .filter(replaced(parts))
-          .forEach(
-              file ->
-                  texts.put(
-                      Partitions.key(table.shape().partitionedBy(), values.of(file)),
-                      file.object("partitionValues")));
+    if (write.rewrite().isEmpty()) {
+      return Map.of();
     }
-    return texts;
+    PartitionValues values = new PartitionValues(table, new Parameters(write.parameters()));
+    Map<List<String>, Action> models = new HashMap<>();
+    for (Action file : table.files().stream().filter(replaced(parts)).toList()) {
+      Action other =
+          models.put(Partitions.key(table.shape().partitionedBy(), values.of(file)), file);
+      if (other != null
+          && !values.identity(other).equals(values.identity(file))
+          && !write.parameters().containsKey(PartitionValues.ZONE)) {
+        throw new InvalidJobException(
+            "%s has the partitions %s and %s, which are one only if its writer's zone was UTC, so nothing was changed; name that zone, as in -D %s=UTC"
+                .formatted(
+                    write.table(),
+                    other.object("partitionValues").fields(),
+                    file.object("partitionValues").fields(),
+                    PartitionValues.ZONE));
+      }
+    }
+    models.replaceAll((partition, file) -> file.object("partitionValues"));
+    return models;
   }
 
   private Action addition(

@@ -6,7 +6,6 @@ import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.task.logged.LogSource;
-import dev.troupe.mapreduce.task.logged.Partitions;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.upkeep.TableLog;
@@ -60,7 +59,7 @@ public final class DeltaLog implements TableLog {
               FilePaths.resolved(path, file.text("path")),
               file.number("size"),
               table.key(file),
-              PlainText.json(Partitions.key(shape.partitionedBy(), values)),
+              PlainText.json(partitions.identity(file)),
               rows(file, statistics),
               deleted(file)));
     }
@@ -132,16 +131,11 @@ public final class DeltaLog implements TableLog {
 
   /** It begins with the oldest version that the log can still make. */
   @Override
-  public List<Version> history(JobFiles files, String path, int most) {
-    LogFiles log = new LogFiles(LogSource.of(files), path);
+  public List<Version> history(LogSource source, String path, int most) {
+    LogFiles log = new LogFiles(source, path);
     LogSegment.Listing listing = Tables.await(log.list());
     long latest = listing.segment(OptionalLong.empty()).version();
-    long unbroken = latest + 1;
-    while (listing.entries().containsKey(unbroken - 1)) {
-      unbroken--;
-    }
-    long oldest = unbroken == 0 ? -1 : listing.checkpoints().ceilingKey(unbroken - 1);
-    long base = Math.max(oldest, latest - most);
+    long base = Math.max(listing.oldestCheckpoint(), latest - most);
     RowCount count =
         new RowCount(
             base < 0

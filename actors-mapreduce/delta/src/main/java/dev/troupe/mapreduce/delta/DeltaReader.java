@@ -73,14 +73,14 @@ public final class DeltaReader implements LogReader {
         snapshot.version(),
         snapshot.shape(),
         snapshot.mapping(),
-        snapshot.files().stream()
-            .map(
-                file ->
-                    new DataFile(
-                        FilePaths.resolved(snapshot.table, file.text("path")),
-                        file.number("size"),
-                        partitions.of(file),
-                        DeletionVectors.of(snapshot.table, file)))
-            .toList());
+        snapshot.files().stream().map(file -> dataFile(snapshot.table, file, partitions)).toList());
+  }
+
+  private static DataFile dataFile(String table, Action file, PartitionValues partitions) {
+    String path = FilePaths.resolved(table, file.text("path"));
+    Optional<DeletionVector> vector = DeletionVectors.of(table, file);
+    FilePaths.checkHere(table, path);
+    vector.ifPresent(deleted -> FilePaths.checkHere(table, deleted.file()));
+    return new DataFile(path, file.number("size"), partitions.of(file), vector);
   }
 }

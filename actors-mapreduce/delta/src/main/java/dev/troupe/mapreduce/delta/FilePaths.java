@@ -2,8 +2,11 @@ package dev.troupe.mapreduce.delta;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,14 +21,32 @@ final class FilePaths {
 
   private FilePaths() {}
 
-  /** A bucket is a folder at the top of GFS; any other authority is a way to this file system. */
+  /**
+   * The path that a URI has in this file system, where a bucket of S3 is a folder at the top. The
+   * URI of another store stays as it is, and so equals no path.
+   */
   static String resolved(String table, String uri) {
     Matcher absolute = ABSOLUTE.matcher(uri);
     if (!absolute.matches()) {
       return (uri.startsWith("/") ? "" : table + "/") + decoded(uri);
     }
-    boolean bucket = absolute.group(1).matches("s3[an]?") && absolute.group(2) != null;
-    return (bucket ? "/" + absolute.group(2) : "") + decoded(absolute.group(3));
+    String authority = Objects.requireNonNullElse(absolute.group(2), "");
+    String path = decoded(absolute.group(3));
+    return switch (absolute.group(1).toLowerCase(Locale.ROOT)) {
+      case "s3", "s3a", "s3n" -> authority.isEmpty() ? uri : "/" + authority + path;
+      case "file" -> authority.matches("|localhost") ? path : uri;
+      case "webhdfs", "swebhdfs" -> path;
+      default -> uri;
+    };
+  }
+
+  /** Refuses a result of {@link #resolved} that lies in another store. */
+  static void checkHere(String table, String path) {
+    if (ABSOLUTE.matcher(path).matches()) {
+      throw new InvalidJobException(
+          "the log of %s needs %s, which lies in another store; a shallow clone has no files of its own, so copy the table with its rows"
+              .formatted(table, path));
+    }
   }
 
   static String decoded(String uri) {

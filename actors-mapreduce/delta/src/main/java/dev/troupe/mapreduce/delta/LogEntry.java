@@ -30,7 +30,7 @@ record LogEntry(long version, long millis, Map<String, List<Action>> actions) {
         log.readEach(List.copyOf(files), (file, bytes) -> take.accept(parse(file, bytes))));
   }
 
-  private static LogEntry parse(Entry file, byte[] bytes) {
+  static LogEntry parse(Entry file, byte[] bytes) {
     Map<String, List<Action>> actions = new HashMap<>();
     LogFiles.parse(
         file.path(),
@@ -72,7 +72,7 @@ record LogEntry(long version, long millis, Map<String, List<Action>> actions) {
             parameters,
             "engineInfo",
             "Troupe");
-    return TableWrite.ownerOf(folder).map(user -> info.with("userName", user)).orElse(info);
+    return TableWrite.userOf(folder).map(user -> info.with("userName", user)).orElse(info);
   }
 
   /**

@@ -89,6 +89,21 @@ record LogSegment(long version, List<Entry> checkpoint, List<Entry> entries) {
           checkpoints.isEmpty() ? -1 : checkpoints.lastKey());
     }
 
+    /** The version from which on all entries are there; one past the latest if that has none. */
+    long firstUnbroken() {
+      long first = latest() + 1;
+      while (entries.containsKey(first - 1)) {
+        first--;
+      }
+      return first;
+    }
+
+    /** The first one from which entries lead to the latest version; -1 if they begin with 0. */
+    long oldestCheckpoint() {
+      long first = firstUnbroken();
+      return first == 0 ? -1 : checkpoints.ceilingKey(first - 1);
+    }
+
     /** Throws an {@link InvalidJobException} if a file of that version is missing. */
     LogSegment segment(OptionalLong wanted) {
       long version = wanted.orElse(latest());

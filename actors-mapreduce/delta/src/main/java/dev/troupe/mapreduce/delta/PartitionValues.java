@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.logged.Partitions;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
+import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.Scalars;
@@ -16,6 +18,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -32,6 +35,8 @@ final class PartitionValues {
 
   /** deltalake writes bytes as such text, and Spark as UTF-8. */
   private static final Pattern ESCAPED_BYTES = Pattern.compile("(?:\\\\u00\\p{XDigit}{2})++");
+
+  private static final Pattern ZONED = Pattern.compile(".*:.*[Z+-].*");
 
   private static final DateTimeFormatter LOCAL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS", Locale.ROOT);
@@ -99,20 +104,37 @@ final class PartitionValues {
     }
   }
 
+  /**
+   * Equal for the files that are one partition to every reader. A time without a zone is its twin
+   * in UTC only to a reader in that zone.
+   */
+  List<String> identity(Action file) {
+    Map<String, Object> values = of(file);
+    List<String> identity = new ArrayList<>(Partitions.key(ColumnNames.of(columns), values));
+    for (Column column : columns) {
+      if (values.get(column.name()) instanceof Instant
+          && !ZONED.matcher(textIn(file.object("partitionValues"), column)).matches()) {
+        identity.add(column.name());
+      }
+    }
+    return identity;
+  }
+
+  /** Empty for a missing value. */
+  private String textIn(Action texts, Column column) {
+    return texts.fields().entrySet().stream()
+        .filter(
+            one ->
+                one.getValue() != null
+                    && mapping.stored(column.name()).equalsIgnoreCase(one.getKey().toString()))
+        .map(one -> one.getValue().toString())
+        .findFirst()
+        .orElse("");
+  }
+
   private Map<String, Object> parse(Action texts) {
     Map<String, Object> values = new HashMap<>();
-    columns.forEach(column -> values.put(column.name(), null));
-    texts
-        .fields()
-        .forEach(
-            (name, text) -> {
-              for (Column column : columns) {
-                if (text != null
-                    && mapping.stored(column.name()).equalsIgnoreCase(name.toString())) {
-                  values.put(column.name(), parse(text.toString(), column));
-                }
-              }
-            });
+    columns.forEach(column -> values.put(column.name(), parse(textIn(texts, column), column)));
     return values;
   }
 

@@ -7,11 +7,9 @@ import dev.troupe.mapreduce.commit.Unconfirmed;
 import dev.troupe.mapreduce.key.EarlierRun;
 import dev.troupe.mapreduce.key.InputDigest;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +19,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.stream.LongStream;
 
 /**
  * Follows the rows of a named run through the log. They are in a version that has all files of the
@@ -56,11 +52,11 @@ final class RunHistory {
   private final TableWrite write;
   private final Deque<Holders> candidates = new ArrayDeque<>();
   private final Set<String> live = new HashSet<>();
-  private final NavigableMap<Long, Standing> versions =
-      new TreeMap<>(Map.of(Long.MIN_VALUE, ABSENT));
+  private final NavigableMap<Long, Standing> versions = new TreeMap<>();
 
-  private RunHistory(TableWrite write) {
+  private RunHistory(TableWrite write, Standing beforeLog) {
     this.write = write;
+    versions.put(Long.MIN_VALUE, beforeLog);
   }
 
   /** The actions by which a table remembers a run with a key. A checkpoint keeps them. */
@@ -98,16 +94,29 @@ final class RunHistory {
       return completedFuture(
           new EarlierRun(EarlierRun.State.PRESENT, versionOf(table.transactions.get(INPUT + key))));
     }
-    RunHistory history = new RunHistory(write);
-    long first = table.version() + 1;
-    while (listing.entries().containsKey(first - 1)) {
-      first--;
-    }
-    Iterator<Long> numbers = LongStream.rangeClosed(first, table.version()).iterator();
-    return log.readEach(
-            listing.after(first - 1, table.version()),
-            (file, bytes) -> history.add(numbers.next(), file.path(), bytes))
-        .thenApply(read -> history.result(counted != null));
+    long first = listing.firstUnbroken();
+    return beforeLog(log, listing, write)
+        .thenApply(before -> new RunHistory(write, before))
+        .thenCompose(
+            history ->
+                log.readEach(
+                        listing.after(first - 1, table.version()),
+                        (file, bytes) -> history.add(LogEntry.parse(file, bytes)))
+                    .thenApply(read -> history.result(counted != null)));
+  }
+
+  /**
+   * Stands for the versions whose entries are gone. If the key had written by then, any of them may
+   * have its rows, and a restore may have brought those back.
+   */
+  private static CompletionStage<Standing> beforeLog(
+      LogFiles log, LogSegment.Listing listing, TableWrite write) {
+    long oldest = listing.oldestCheckpoint();
+    return oldest < 0 || write.key().isEmpty()
+        ? completedFuture(ABSENT)
+        : log.snapshot(listing.segment(OptionalLong.of(oldest)), true)
+            .thenApply(
+                then -> then.transactions.containsKey(KEY + write.key().get()) ? CHANGED : ABSENT);
   }
 
   private static OptionalLong versionOf(Action transaction) {
@@ -127,20 +136,15 @@ final class RunHistory {
         now.state, now.holders == null ? OptionalLong.empty() : now.holders.input);
   }
 
-  private void add(long version, String path, byte[] bytes) {
-    Map<String, List<Action>> actions = new HashMap<>();
-    LogFiles.parse(
-        path,
-        bytes,
-        (kind, action) -> actions.computeIfAbsent(kind, none -> new ArrayList<>()).add(action));
-    Function<String, List<Action>> all = kind -> actions.getOrDefault(kind, List.of());
+  private void add(LogEntry entry) {
+    long version = entry.version();
     Map<String, Action> added = new HashMap<>();
-    all.apply("add").forEach(file -> added.put(pathOf(file), file.object("partitionValues")));
-    all.apply("remove").forEach(file -> live.remove(pathOf(file)));
+    entry.all("add").forEach(file -> added.put(pathOf(file), file.object("partitionValues")));
+    entry.all("remove").forEach(file -> live.remove(pathOf(file)));
     live.addAll(added.keySet());
     Map<String, Action> transactions = new HashMap<>();
-    all.apply("txn").forEach(one -> transactions.put(one.text("appId"), one));
-    Action info = all.apply("commitInfo").stream().findFirst().orElse(Action.of());
+    entry.all("txn").forEach(one -> transactions.put(one.text("appId"), one));
+    Action info = entry.all("commitInfo").stream().findFirst().orElse(Action.of());
     Action operation = info.object("operationParameters");
     Optional<Long> restored =
         number(operation, info.textOr("operation", "").equals("RESTORE") ? "version" : COPY_OF);
@@ -153,7 +157,7 @@ final class RunHistory {
     } else if (before.holders != null
         && !live.containsAll(before.holders.files.keySet())
         && (operation.has(COPY_OF)
-            || all.apply("remove").stream().noneMatch(file -> file.isTrue("dataChange")))) {
+            || entry.all("remove").stream().noneMatch(file -> file.isTrue("dataChange")))) {
       candidates.addFirst(copied(before.holders, added));
     }
     versions.put(
@@ -165,8 +169,8 @@ final class RunHistory {
             .orElse(before.state == EarlierRun.State.ABSENT ? ABSENT : CHANGED));
   }
 
-  private static String pathOf(Action file) {
-    return FilePaths.decoded(file.text("path"));
+  private String pathOf(Action file) {
+    return FilePaths.resolved(write.table(), file.text("path"));
   }
 
   private static Optional<Long> number(Action operation, String name) {

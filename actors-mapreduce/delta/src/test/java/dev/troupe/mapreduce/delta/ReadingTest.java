@@ -223,6 +223,43 @@ class ReadingTest {
   }
 
   @Test
+  void aFilterOnAPartitionIgnoresTheBoundsOfAColumnOfALikeName() throws Exception {
+    byte[] bytes = Logs.parquet(List.of(ID, Column.of("_day", Kind.INT)), 1L, 9);
+    file("a", bytes);
+    entry(
+        0,
+        OLDEST,
+        metadata("'day'", "", "id long", "_day integer", "day integer", "note string"),
+        Logs.add("a", bytes.length, "'day':'2'"));
+
+    assertThat(lines(run(new SecondDay(), table.toString())))
+        .containsExactly("{'id':1,'day':2,'note':null}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "gs://bucket",
+        "abfss://box@account",
+        "hdfs://other",
+        "dbfs:",
+        "s3:",
+        "file://other"
+      })
+  void aPathInAnotherStoreIsNoFileOfOurs(String store) throws Exception {
+    String own = add("a", 1, "");
+    String foreign = store + table + "/a";
+    entry(0, OLDEST, metadata("", "", "id long"), own);
+    entry(1, remove(foreign));
+    entry(2, remove("a"), Logs.add(foreign, Files.size(table.resolve("a")), ""));
+    entry(3, remove(foreign), Logs.withVector(own, "p", foreign, 0));
+
+    assertThat(rows("@v1")).containsExactly("{'id':1}");
+    assertRefused("@v2", foreign, "another store");
+    assertRefused("@v3", foreign, "another store");
+  }
+
+  @Test
   void aFolderInATableStandsForItsPartition() throws Exception {
     entry(
         0,

@@ -190,7 +190,7 @@ class UpkeepTest {
         .isEqualTo(
             "record Sales( long id, @Decimal(precision = 9, scale = 2) Optional<BigDecimal> total, String app) {}");
     if (kind.equals("delta")) {
-      assertThat(LOG.history(files, table, 3))
+      assertThat(LOG.history(LogSource.of(files), table, 3))
           .map(
               one ->
                   one.operation()
@@ -199,6 +199,8 @@ class UpkeepTest {
                       + " "
                       + one.change().orElseThrow())
           .containsExactly("OPTIMIZE 4 0", "MERGE 4 1", "DELETE 3 -1");
+      assertThat(LOG.history(LogSource.of(files), table, 1).get(0).user())
+          .contains("(administrator)");
     }
   }
 
@@ -256,6 +258,88 @@ class UpkeepTest {
     assertThat(await(log.list().thenCompose(log::newest)).files())
         .map(file -> file.object("partitionValues").text("app"))
         .containsExactly(time);
+  }
+
+  @Test
+  void aTimeWithoutAZoneJoinsOneInUtcOnlyByTheUsersWord() {
+    String local = "\"2026-12-01 09:00:00\"";
+    String inUtc = "\"2026-12-01T09:00:00Z\"";
+    entry(
+        0,
+        OLDEST,
+        Logs.metadata("'app'", "", "app timestamp", "id long"),
+        file("app=x/1.parquet", 1).replace("\"x\"", local),
+        file("app=x/2.parquet", 2).replace("\"x\"", inUtc));
+    assertThat(compact()).isEmpty();
+    entry(
+        1,
+        file("app=x/3.parquet", 3).replace("\"x\"", local),
+        file("app=x/4.parquet", 4).replace("\"x\"", inUtc));
+
+    assertThatThrownBy(() -> run(compact().orElseThrow()))
+        .hasMessageContaining(PartitionValues.ZONE);
+    assertThatThrownBy(() -> run(delete("id", "1", "2")))
+        .hasMessageContaining(PartitionValues.ZONE);
+    TableChange inTokyo = compact().orElseThrow();
+    run(inTokyo, inTokyo.inputs(), inTokyo.parameters(Map.of(PartitionValues.ZONE, "Asia/Tokyo")));
+
+    assertThat(tables.open(table).files())
+        .map(file -> file.rows().orElseThrow())
+        .containsExactly(2L, 2L);
+    assertThat(compact()).isEmpty();
+  }
+
+  @Test
+  void aKeyThatAFileSpellsOrTypesOtherwiseIsRefusedAndNotMissed() {
+    Column text = Column.of("id", Column.Kind.STRING);
+    Column like = Column.of("_id", Column.Kind.STRING);
+    List<Column> both = List.of(text, like);
+    await(files.write(table + "/a.parquet", Logs.parquet(List.of(like), "17")));
+    await(files.write(table + "/b.parquet", Logs.parquet(List.of(text), "1")));
+
+    assertThatThrownBy(() -> run(delete("id", "17")))
+        .hasMessageContainingAll("a.parquet", "'_id' instead");
+    assertThatThrownBy(() -> run(upsert("id;17")))
+        .hasMessageContainingAll("a.parquet", "'_id' instead");
+    await(files.write(table + "/c.parquet", Logs.parquet(both, "2", "3")));
+    assertThat(run(delete("id", "17")).rowsRemoved()).isZero();
+
+    await(
+        files.write(
+            table + "/d.parquet",
+            Logs.parquet(List.of(Column.of("id", Column.Kind.DOUBLE)), 17.0)));
+    await(files.write(table + "/e.parquet", Logs.parquet(both, "4", "5")));
+    assertThatThrownBy(() -> run(delete("id", "17")))
+        .hasMessageContaining("d.parquet stores the column id as Double");
+  }
+
+  @Test
+  void aKeyThatTheFoldersSpellOtherwiseIsRefusedAndNotMissed() {
+    await(
+        files.write(
+            table + "/id=01/day=a/1.parquet",
+            Logs.parquet(List.of(Column.of("n", Column.Kind.LONG)), 1L)));
+
+    assertThatThrownBy(() -> delete("id", "1")).hasMessageContaining("id=01 and not 1");
+    assertThatThrownBy(() -> run(upsert("n,id,day;2,1,b"))).hasMessageContaining("id=01 and not 1");
+    assertThat(run(upsert("n,id,day;2,01,b"))).isEqualTo(new Result(1, 1, 1, 0));
+  }
+
+  @Test
+  void aKeyDoesNotRunAgainAfterARestoreToAVersionWhoseEntryIsGone() throws IOException {
+    create("'delta.checkpointInterval':'2'");
+    List<String> night = List.of(csv("app,id;a,1"));
+    Map<String, String> keyed =
+        Map.of("output.kind", "delta", "output.mode", "append", "job.key", "night" + table);
+    run(new Convert(), night, keyed);
+    restore(0);
+    run(new Convert(), night, keyed);
+    restore(1);
+    await(files.delete(table + "/" + LogSegment.entryPath(0)));
+    await(files.delete(table + "/" + LogSegment.entryPath(1)));
+
+    assertThatThrownBy(() -> run(new Convert(), night, keyed)).hasMessageContaining("new key");
+    assertThat(rows()).containsExactly("a 1");
   }
 
   @Test
@@ -489,7 +573,7 @@ class UpkeepTest {
         .containsExactly("app=a/1.parquet", LogSegment.entryPath(0), LogSegment.entryPath(1));
 
     assertThat(rows()).isEmpty();
-    assertThat(LOG.history(files, table, 99))
+    assertThat(LOG.history(LogSource.of(files), table, 99))
         .hasSize(13)
         .last()
         .returns("RESTORE", TableLog.Version::operation);

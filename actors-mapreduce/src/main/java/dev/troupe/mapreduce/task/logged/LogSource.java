@@ -7,8 +7,10 @@ import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import dev.troupe.mapreduce.task.files.InputListing;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -43,6 +45,18 @@ public interface LogSource {
   /** A folder's path from the root, without links. */
   default String absolute(String folder) {
     return folder;
+  }
+
+  /** The result of a stage once it has ended; else what it has failed with. */
+  static <T> T await(CompletionStage<T> stage) throws IOException {
+    try {
+      return stage.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof IOException disk) {
+        throw disk;
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
   }
 
   static LogSource of(JobFiles files) {

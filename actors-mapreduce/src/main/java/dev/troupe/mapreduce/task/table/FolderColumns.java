@@ -65,6 +65,20 @@ public final class FolderColumns {
     return of(String.join("/", List.of(names).subList(first, names.length)) + "/");
   }
 
+  /** Equal for the texts that readers take for one number, truth value or time. */
+  public static String looseValue(String value) {
+    if (value == null || value.matches("NULL|(?i:true|false)")) {
+      return String.valueOf(value).toLowerCase(Locale.ROOT);
+    } else if (value.matches("-?\\d{1,40}(\\.\\d{1,40})?")) {
+      return new BigDecimal(value).stripTrailingZeros().toPlainString();
+    } else if (value.matches("\\d{4}[-/]\\d\\d?[-/]\\d\\d?")) {
+      return value.replaceAll("[-/]0?", "-");
+    }
+    return value.matches("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+Z?")
+        ? value.replaceAll("\\D", "").replaceAll("0+$", "") + "T"
+        : "'" + value;
+  }
+
   /** The folder for a plain value. */
   public static String name(String column, Object value) {
     return name(column, value, SPECIAL);
