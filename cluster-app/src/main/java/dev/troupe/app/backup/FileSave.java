@@ -67,6 +67,11 @@ final class FileSave {
           entries.take(save(batch));
           pieces.sync();
         });
+    for (String path : service.moved()) {
+      if (!lacking.contains(path)) {
+        leaveOut(path, "it was moved here during the backup; repeat the backup");
+      }
+    }
     list.writeLacking(lacking);
     return count.report(taken, lacking.size());
   }

@@ -29,6 +29,11 @@ interface FileService extends AutoCloseable {
   /** Visits all of the snapshot, each folder before its contents. */
   void walk(Visitor visitor) throws IOException;
 
+  /** The files that the walk has missed because they moved. Only one without a snapshot can. */
+  default List<String> moved() throws IOException {
+    return List.of();
+  }
+
   /** One that is not there is fine. */
   void deleteSnapshot(String name);
 

@@ -46,6 +46,9 @@ final class GfsBackup implements FileService {
   /** The snapshot, or empty if the live files are read. */
   private String root;
 
+  /** Null if there is a snapshot. */
+  private MovedFiles moved;
+
   GfsBackup(KnownCluster cluster, Screen screen) {
     this.screen = screen;
     this.connection = GfsConnection.open(cluster);
@@ -63,9 +66,7 @@ final class GfsBackup implements FileService {
       root = snapshot;
     } catch (GfsException e) {
       screen.line(
-          "gfs: no snapshot ("
-              + e.getMessage()
-              + "), so each file is copied as of its own moment, and one that is renamed meanwhile may be missed");
+          "gfs: no snapshot (" + e.getMessage() + "), so each file is copied as of its own moment");
       root = "";
     }
   }
@@ -79,21 +80,31 @@ final class GfsBackup implements FileService {
 
   @Override
   public void walk(Visitor visitor) throws IOException {
-    walk(root.isEmpty() ? "/" : root, visitor);
-  }
-
-  private void walk(String folder, Visitor visitor) throws IOException {
-    List<FileStatus> page = page(folder, "");
-    while (!page.isEmpty()) {
-      for (FileStatus file : page) {
-        String path = file.path().substring(root.length());
-        if (!isScratch(path)) {
+    moved = root.isEmpty() ? new MovedFiles(each -> list("/", each)) : null;
+    list(
+        root.isEmpty() ? "/" : root,
+        file -> {
+          String path = file.path().substring(root.length());
           visitor.visit(
               path,
               () ->
                   unlessDeleted(() -> root.isEmpty() ? describeLive(file) : describe(path, file)));
+        });
+  }
+
+  @Override
+  public List<String> moved() throws IOException {
+    return moved == null ? List.of() : moved.paths();
+  }
+
+  private void list(String folder, MovedFiles.Visitor visitor) throws IOException {
+    List<FileStatus> page = page(folder, "");
+    while (!page.isEmpty()) {
+      for (FileStatus file : page) {
+        if (!isScratch(file.path().substring(root.length()))) {
+          visitor.visit(file);
           if (file.kind() == FileKind.FOLDER) {
-            walk(file.path(), visitor);
+            list(file.path(), visitor);
           }
         }
       }
@@ -125,12 +136,14 @@ final class GfsBackup implements FileService {
       Found found = describe(path, file);
       FileStatus now = file.kind() == FileKind.FOLDER ? file : await(gfs.stat(path));
       if (now.equals(file)) {
+        moved.meet(file);
         return found;
       }
       file = now;
     }
     String copy = snapshot + "/" + Pieces.name(path);
     await(gfs.snapshot(path, copy));
+    moved.meet(file);
     return describe(path, await(gfs.stat(copy)));
   }
 

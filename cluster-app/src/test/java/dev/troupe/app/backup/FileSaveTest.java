@@ -31,7 +31,7 @@ class FileSaveTest {
   private final StringWriter said = new StringWriter();
   private final Screen screen = new Screen(new PrintWriter(said), false, Duration.ofHours(1));
 
-  private record Snapshot(List<Found> files) implements FileService {
+  private record Snapshot(List<Found> files, List<String> moved) implements FileService {
     @Override
     public void takeSnapshot(String name) {}
 
@@ -83,7 +83,8 @@ class FileSaveTest {
   }
 
   private Report save(Found... files) throws IOException {
-    return new FileSave(list(), pieces(), screen).from(new Snapshot(List.of(files)), "name");
+    return new FileSave(list(), pieces(), screen)
+        .from(new Snapshot(List.of(files), List.of()), "name");
   }
 
   private Report check(String path) {
@@ -104,6 +105,13 @@ class FileSaveTest {
     assertThat(list().find(any -> true)).extracting(Entry::path).containsExactly("/sound");
     assertThat(check("/").lacking()).isEqualTo(2);
     assertThat(check("/sound").lacking()).isZero();
+  }
+
+  @Test
+  void aFileThatHasMovedCountsAsLacking() throws IOException {
+    FileService live = new Snapshot(List.of(), List.of("/moved"));
+    assertThat(new FileSave(list(), pieces(), screen).from(live, "name").lacking()).isOne();
+    assertThat(said.toString()).contains("not saved: /moved");
   }
 
   @Test

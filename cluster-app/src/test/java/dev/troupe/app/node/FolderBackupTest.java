@@ -425,7 +425,9 @@ class FolderBackupTest {
         Files.createDirectories(here.resolve("bak/frangipani")).resolve("pieces"), "in the way");
     Files.writeString(fs("/file"), "text");
     syncFs();
-    assertThat(troupe(1, "backup --all ~/bak")).contains("troupe: frangipani:", "gfs: no snapshot");
+    assertThat(troupe(1, "backup --all ~/bak"))
+        .contains("troupe: frangipani:", "gfs: no snapshot")
+        .doesNotContain("not saved");
     assertThat(troupe(0, "backup --list ~/bak"))
         .contains("gfs 11 files; frangipani FAILED; store 1 keys; zookeeper 0 znodes");
     assertThat(troupe(1, "restore --check ~/bak")).contains("its backup had failed");
