@@ -7,6 +7,7 @@ import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.DeadLetterSuppression;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -27,6 +28,10 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 final class Ticket extends Recipe {
   static final String SHARED = "read";
   static final String EXCLUSIVE = "write";
+
+  /** The znodes of Curator's locks and elections. Curator takes no notice of a ticket. */
+  private static final Pattern CURATORS =
+      Pattern.compile("_c_[-0-9a-f]{36}-(lock-|latch-|__READ__|__WRIT__)-?[0-9]{9,10}");
 
   /**
    * @param limit of the wait; none for a candidate
@@ -77,11 +82,21 @@ final class Ticket extends Recipe {
   private Behavior<Object> looking() {
     return asking(
             asked -> Znodes.recover(asked.getChildren(path), Code.NONODE, List.of()),
-            names ->
-                names.contains(own.name().name())
-                    ? blocker(names, own.name()).map(this::waiting).orElseGet(this::confirming)
-                    : entering())
+            names -> names.contains(own.name().name()) ? inLine(names) : entering())
         .build();
+  }
+
+  private Behavior<Object> inLine(List<String> names) {
+    for (String name : names) {
+      if (CURATORS.matcher(name).matches()
+          && !(wish.kind().equals(SHARED) && name.contains("__READ__"))) {
+        String why =
+            "%s: %s is Curator's, and the two would not exclude each other; take another path"
+                .formatted(path, name);
+        return end(new Failure(Failure.Reason.REFUSED, why));
+      }
+    }
+    return blocker(names, own.name()).map(this::waiting).orElseGet(this::confirming);
   }
 
   /** The nearest ticket before this one that excludes it. */

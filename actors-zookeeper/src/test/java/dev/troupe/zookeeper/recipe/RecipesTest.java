@@ -130,6 +130,21 @@ class RecipesTest extends RecipeStage {
   }
 
   @Test
+  void aLockIsRefusedWhileCuratorHoldsItsPath() {
+    String name = "/curator/_c_3f9a1c2e-7b1d-4c55-9e0a-5d2f6b8c1a40-lock-";
+    get(other.create("/curator", new byte[0], CreateMode.PERSISTENT));
+    String theirs = get(other.create(name, new byte[0], CreateMode.EPHEMERAL_SEQUENTIAL)).path();
+    var lock = actors.spawn(Lock.create(client, "/curator"));
+    TestProbe<Tenure> owner = probe();
+    lock.tell(new Lock.Acquire(LIMIT, owner.ref()));
+    fails(owner, Reason.REFUSED);
+
+    get(client.delete(theirs, -1));
+    lock.tell(new Lock.Acquire(LIMIT, owner.ref()));
+    granted(owner);
+  }
+
+  @Test
   void theLineKeepsItsOrderWhenTheCounterRunsOver() {
     String write = Sequential.prefix(Ticket.EXCLUSIVE, client.uniqueId());
     List<String> names = List.of(write + "-2147483648", "stranger", write + "2147483647");
