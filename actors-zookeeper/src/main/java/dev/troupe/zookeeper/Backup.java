@@ -3,6 +3,7 @@ package dev.troupe.zookeeper;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -43,6 +44,15 @@ public final class Backup {
     backup.zxid = tree.zxid();
     tree.walk(backup::add);
     return backup.finish();
+  }
+
+  /** A file without znodes, whose restore only raises the zxid above this one. */
+  static byte[] empty(long zxid) throws IOException {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    Backup backup = new Backup(file);
+    backup.zxid = zxid;
+    backup.finish();
+    return file.toByteArray();
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.StateMachine;
 import dev.troupe.raft.lane.NodeLoop;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -222,6 +223,13 @@ public final class ZooKeeperMember {
    * @throws IOException with the reason for a refusal; the outcome is unknown only if it says so
    */
   public long restore(InputStream in) throws IOException {
+    // The backup's cluster went on giving out zxids, which locks took as fencing tokens. No group
+    // writes once a microsecond, so the clock is ahead of them all, also after earlier restores.
+    submit(new ByteArrayInputStream(Backup.empty(setup.clock().wallMillis() * 1_000)));
+    return submit(in);
+  }
+
+  private long submit(InputStream in) throws IOException {
     long restore = setup.random().nextLong();
     for (int number = 0; ; number++) {
       byte[] piece = in.readNBytes(Restoring.PIECE_BYTES);

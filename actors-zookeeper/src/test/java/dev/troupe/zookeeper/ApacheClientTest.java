@@ -288,11 +288,14 @@ class ApacheClientTest {
     create("/saved");
     one.setData("/saved", new byte[700_000], 0);
     one.delete(one.create("/saved/q-", null, OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL), -1);
-    long token =
-        one.exists(one.create("/saved/lock", null, OPEN_ACL_UNSAFE, EPHEMERAL), false).getCzxid();
+    one.create("/saved/lock", null, OPEN_ACL_UNSAFE, EPHEMERAL);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     long znodes = ensemble.member(2).backup(file);
     byte[] backup = file.toByteArray();
+    long token = 0;
+    for (int later = 0; later < 5; later++) {
+      token = one.setData("/saved", null, -1).getMzxid();
+    }
     try (TestEnsemble other = new TestEnsemble(elsewhere, 1, "")) {
       ZooKeeperMember member = other.member(0);
       assertThatThrownBy(() -> member.restore(new ByteArrayInputStream(backup, 0, 600_000)))
