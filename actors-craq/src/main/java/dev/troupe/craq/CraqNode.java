@@ -157,6 +157,16 @@ public final class CraqNode implements Extension {
     return Optional.ofNullable(host.lease().get()).flatMap(lease -> lease.damage(reachable));
   }
 
+  /** How many chains keep fewer copies than they should, in words; empty if none does. */
+  @InternalApi
+  public Optional<String> shortChains() {
+    int copies = host.settings().copies();
+    return Optional.ofNullable(host.lease().get())
+        .map(lease -> lease.shortChains(copies))
+        .filter(count -> count > 0)
+        .map(count -> count + " chains have fewer than " + copies + " copies");
+  }
+
   /** The node that has the manager, where known. */
   public Optional<String> managerNode() {
     return host.manager().get();

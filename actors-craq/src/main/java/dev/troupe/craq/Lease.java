@@ -40,9 +40,29 @@ record Lease(Configuration configuration, long until, List<String> full, List<Re
       return Optional.of(
           away + " chains have no member that runs; start the nodes that `troupe chains` names");
     }
+    long lost = replicas.stream().filter(this::isCountedOnInVain).count();
+    if (lost > 0) {
+      return Optional.of(
+          lost
+              + " chains count on a copy that this node has lost; start their other members, or if none has a copy, run `troupe chains abandon-lost`");
+    }
     return full.stream()
         .filter(node -> chains.stream().anyMatch(it -> it.has(node)))
         .findFirst()
         .map(node -> "the chains on " + node + " take no new items; add room there");
+  }
+
+  /** The manager removes such a member as soon as another one has shown the chain's items. */
+  private boolean isCountedOnInVain(Replica replica) {
+    Chain chain = chain(replica.chain);
+    CraqMessage.Report report = replica.report;
+    return report.epoch() == chain.epoch()
+        && !report.hasCopy()
+        && chain.members().stream().anyMatch(copy -> copy.node().equals(replica.host.node()));
+  }
+
+  /** The chains whose writes get fewer copies than this. */
+  long shortChains(int copies) {
+    return configuration.chains().stream().filter(it -> it.members().size() < copies).count();
   }
 }

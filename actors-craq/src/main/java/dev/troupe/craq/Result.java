@@ -30,4 +30,16 @@ public record Result(Status status, long token, long number) {
   public boolean isDone() {
     return status == Status.DONE;
   }
+
+  /**
+   * Returns this result if the write was done.
+   *
+   * @throws IllegalStateException with the status otherwise
+   */
+  public Result orThrow() {
+    if (!isDone()) {
+      throw new IllegalStateException("the write was refused: " + status);
+    }
+    return this;
+  }
 }

@@ -280,9 +280,13 @@ class NamedCasesTest extends OneChain {
     CompletableFuture<Optional<Item>> read = world.on(CLIENT, craq -> craq.get(KEY));
     sim.runFor(Duration.ofSeconds(1));
     assertThat(read).as("a lost item is no miss").isNotDone();
+    Host emptied = world.replica(only, 0).host;
+    Set<String> all = Set.copyOf(world.servers);
+    assertThat(emptied.lease().get().damage(all).orElseThrow()).contains("abandon-lost");
 
     world.call(CLIENT, CraqClient::abandonLostChains);
     assertThat(sim.await(read, CraqWorld.LIMIT)).isEmpty();
+    assertThat(emptied.lease().get().damage(all)).isEmpty();
     assertThat(world.call(CLIENT, craq -> craq.set(KEY, bytes("1"))).token()).isGreaterThan(token);
   }
 

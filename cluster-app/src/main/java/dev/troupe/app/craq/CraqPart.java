@@ -38,6 +38,7 @@ record CraqPart(ActorSystem<?> system, CraqNode craq, MemcachedPort port, ItemsR
     status
         .details()
         .put("manager", craq.managerNode().orElse(null))
+        .put("warning", craq.shortChains().orElse(null))
         .put("chains", now.chains())
         .put("items", now.items())
         .put("bytes", now.bytes());

@@ -86,6 +86,7 @@ class CraqServiceTest {
       }
       assertThat(send(stays, sets.toString())).isEqualTo("STORED\r\n".repeat(50));
       assertThat(get(stays, "/status").at("/services/craq/manager").asText()).isEqualTo("n1");
+      assertThat(get(stays, "/status").at("/services/craq/warning").isNull()).isTrue();
       assertThat(get(stays, "/page/chains/all").path("chains")).hasSize(8);
       assertThat(troupe(ExitCode.OK, "chains")).contains("EPOCH").containsPattern("w2: [1-8] ");
       assertThat(troupe(ExitCode.FAILED, "chains", "drain", "w9")).contains("knows no node w9");
@@ -121,6 +122,8 @@ class CraqServiceTest {
       nodes.start(0);
       Place node = nodes.places().get(0);
       Await.until(() -> get(node, "/chains").path("settled").asBoolean());
+      assertThat(get(node, "/status").at("/services/craq/warning").asText())
+          .isEqualTo("2 chains have fewer than 3 copies");
       Craq craq = CraqNode.get(nodes.system(0)).client();
       Key key = Key.of("session");
       craq.set(key, new byte[] {7}).toCompletableFuture().join();
