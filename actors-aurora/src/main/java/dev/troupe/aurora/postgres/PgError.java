@@ -114,20 +114,20 @@ final class PgError extends RuntimeException {
       case 11 -> "XX001"; // CORRUPT
       case 13 -> "53100"; // FULL
       case 18 -> "54000"; // TOOBIG
-      case 19 -> ofConstraint(code >> 8);
+      case 19 -> ofConstraint(code >> 8, message);
       case 20 -> "42804"; // MISMATCH
       case 25 -> "42P02"; // RANGE
       default -> "XX000";
     };
   }
 
-  private static String ofConstraint(int kind) {
+  private static String ofConstraint(int kind, String message) {
     return switch (kind) {
       case 1 -> "23514"; // CHECK
       case 3 -> "23503"; // FOREIGNKEY
       case 5 -> "23502"; // NOTNULL
       case 6, 8, 10 -> "23505"; // PRIMARYKEY, UNIQUE, ROWID
-      case 7 -> "P0001"; // TRIGGER
+      case 7 -> message.contains(AddedPrimaryKey.IS_NULL) ? "23502" : "P0001"; // TRIGGER
       case 12 -> "42804"; // DATATYPE
       default -> "23000";
     };

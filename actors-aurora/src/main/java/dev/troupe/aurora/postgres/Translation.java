@@ -239,15 +239,12 @@ final class Translation {
         : ended(write(tag, names.stream().map(each::concat).toList()));
   }
 
-  /** SQLite cannot add a primary key to a table, but an index keeps the values unique. */
   private Command alter() {
     if (in.take("TABLE")) {
-      String table = in.token();
-      String index = '"' + word().replace("\"", "\"\"") + "_pkey\"";
+      String table = token();
       if (in.take("ADD", "PRIMARY", "KEY")) {
-        String columns = sql.substring(in.start());
         return write(
-            "ALTER TABLE", List.of("CREATE UNIQUE INDEX " + index + " ON " + table + columns));
+            "ALTER TABLE", new AddedPrimaryKey(table, sql.substring(in.start())).statements());
       }
     }
     return asItIs(Kind.WRITE, "ALTER TABLE");

@@ -32,7 +32,6 @@ class CodecsTest {
           create table t(a) with (fillfactor=100)     | CREATE TABLE   | ~create table t(a) ~
           create table t(a default 'with (fillfactor=1)') | CREATE TABLE | create table t(a default 'with (fillfactor=1)')
           vacuum analyze t                            | VACUUM         | ANALYZE t
-          alter table t add primary key (a, b)        | ALTER TABLE    | CREATE UNIQUE INDEX "t_pkey" ON t(a, b)
           alter table t add b                         | ALTER TABLE    | alter table t add b
           select $2, '$1', "$1", a$1 /* $1 */, $10    | SELECT         | select ?2, '$1', "$1", a$1 /* $1 */, ?10
           with n(i) as (select 1) delete from t       | DELETE         | with n(i) as (select 1) delete from t

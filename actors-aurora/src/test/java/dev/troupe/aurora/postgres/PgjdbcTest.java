@@ -93,6 +93,26 @@ class PgjdbcTest {
     assertThat(values(sql.executeQuery("SELECT 1"))).containsExactly(1L);
   }
 
+  @Test
+  void anAddedPrimaryKeyRefusesNullAndRepeats() throws SQLException {
+    String add = "ALTER TABLE child ADD PRIMARY KEY (n, \"the day\", twice)";
+    sql.execute(
+        "CREATE TABLE child (n INT, \"the day\" DATE, price NUMERIC(5, 2), twice AS (n * 2))");
+    sql.execute("INSERT INTO child VALUES (1, '2024-01-02', 1), (2, NULL, 1)");
+    assertState("23502", () -> sql.execute(add));
+    assertThat(values("SELECT name FROM sqlite_schema WHERE name LIKE 'child_%'")).isEmpty();
+
+    sql.execute("DELETE FROM child WHERE n = 2");
+    sql.execute(add);
+    assertState("23502", () -> sql.execute("INSERT INTO child (n) VALUES (3)"));
+    assertState("23502", () -> sql.execute("UPDATE child SET n = NULL"));
+    assertState("23505", () -> sql.execute("INSERT INTO child VALUES (1, '2024-01-02', 2)"));
+    assertThat(sql.executeUpdate("UPDATE child SET n = 4, price = NULL")).isOne();
+
+    sql.execute("DROP INDEX child_pkey");
+    sql.execute("ALTER TABLE child ADD PRIMARY KEY (n)");
+  }
+
   private static List<Object> values(ResultSet rows) throws SQLException {
     List<Object> values = new ArrayList<>();
     while (rows.next()) {
