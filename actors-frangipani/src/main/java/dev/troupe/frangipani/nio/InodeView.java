@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.troupe.frangipani.Attributes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributeView;
@@ -21,6 +22,8 @@ import java.util.Set;
 /** The views basic, owner and posix of one file. */
 record InodeView(String name, FrangipaniPath path, boolean followLink)
     implements PosixFileAttributeView {
+  private static final int CALLERS = 8;
+
   static final Map<Class<?>, String> NAMES =
       Map.of(
           BasicFileAttributeView.class,
@@ -43,6 +46,25 @@ record InodeView(String name, FrangipaniPath path, boolean followLink)
   @Override
   public void setTimes(FileTime modified, FileTime accessed, FileTime created) throws IOException {
     set(Attributes.ofTimes(instant(modified), instant(accessed), instant(created)));
+    if (created != null && endsAMoveFromElsewhere()) {
+      path.call(client -> client.sync()); // else a crash could leave neither
+    }
+  }
+
+  /**
+   * The JDK moves a file between providers by itself. Setting the copy's times is its last call to
+   * this one before it deletes the source.
+   */
+  private static boolean endsAMoveFromElsewhere() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .limit(CALLERS)
+                    .anyMatch(
+                        frame ->
+                            frame.getClassName().equals(Files.class.getName())
+                                && frame.getMethodName().equals("move")));
   }
 
   @Override

@@ -69,6 +69,21 @@ class MountTest extends TwoWorkstations {
   }
 
   @Test
+  void aFileThatIsMovedInIsInPetalBeforeItsSourceIsGone() throws IOException {
+    Path source = Files.writeString(local.resolve("file"), "the only copy");
+    Map<String, String> lazy = Map.of("troupe.frangipani.workstation.close-behind", "30 s");
+    try (FileSystem mover = FileSystems.newFileSystem(uri(0), lazy)) {
+      Files.move(source, mover.getPath(here.toString(), "file"));
+
+      // A snapshot has what a crash of that workstation would leave.
+      FrangipaniPath.from(here).call(client -> client.snapshot("moved"));
+      try (FileSystem crashed = FileSystems.newFileSystem(uri(1), Map.of("snapshot", "moved"))) {
+        assertThat(crashed.getPath(here.toString(), "file")).hasContent("the only copy");
+      }
+    }
+  }
+
+  @Test
   void aMountThatFindsNobodySaysWhereItLooked() throws IOException {
     Map<String, String> impatient =
         Map.of(
