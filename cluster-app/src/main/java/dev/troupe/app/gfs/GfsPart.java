@@ -41,6 +41,7 @@ final class GfsPart implements NodeService.Running {
   private final int maxReplicas;
   private final GfsGateway gateway;
   private final FileContents contents;
+  private final RiskySettings risky;
 
   GfsPart(NodeContext node, GfsNode gfs, Optional<WebHdfsPort> webHdfs) {
     this.node = node;
@@ -49,6 +50,7 @@ final class GfsPart implements NodeService.Running {
     this.gateway = new GfsGateway(node, gfs);
     ActorSystem<?> system = node.system();
     contents = new FileContents(system);
+    risky = new RiskySettings(system.settings().config(), node.settings().data());
     maxReplicas = ChunkServerSettings.of(system.settings().config()).storage().maxReplicas();
     Behavior<LostChunks> hearing =
         Behaviors.receiveMessage(
@@ -102,6 +104,7 @@ final class GfsPart implements NodeService.Running {
                 status.degrade(
                     lost + "; start the nodes that had them, or restore or delete the files"));
     server.stream().flatMap(GfsPart::failedDisks).forEach(status::degrade);
+    risky.risks().forEach(status::degrade);
     if (server.filter(now -> now.replicas() >= maxReplicas).isPresent()) {
       status.degrade(
           "the chunkserver has as many replicas as its heap allows; delete files, add a node, or raise troupe.gfs.chunkserver.max-replicas or the heap");

@@ -31,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
@@ -38,6 +39,8 @@ import org.apache.pekko.annotation.InternalApi;
 /** The services that a node plays on one ActorSystem, and what they share. */
 @InternalApi
 public final class PlayedServices implements NodeServices {
+  private static final String TRUST = "troupe.raft.membership.trust-unknown-storage";
+
   private final ActorSystem<?> system;
   private final ClusterNode member;
   private final DataLane lane;
@@ -194,6 +197,7 @@ public final class PlayedServices implements NodeServices {
               asked.forEach(
                   (name, status) -> services.put(name, disks.correct(name, status.join())));
               noteWhatIsLacking(services);
+              noteTrust(services);
               return new NodeStatus(
                   withoutRoleGroups(groups), services, parts.allLive() && ready(services));
             });
@@ -214,6 +218,22 @@ public final class PlayedServices implements NodeServices {
         services.put(
             service.role(), HealthRules.ofGateway(status, services.get(service.gatewayTo())));
       }
+    }
+  }
+
+  /** The setting holds for all Raft groups of the node, and one line about it is enough. */
+  private void noteTrust(Map<String, ServiceStatus> services) {
+    if (system.settings().config().getBoolean(TRUST)) {
+      Stream.concat(Stream.of(StoreService.NAME), running.keySet().stream())
+          .filter(services::containsKey)
+          .findFirst()
+          .ifPresent(
+              name ->
+                  services
+                      .get(name)
+                      .degrade(
+                          TRUST
+                              + " is on, so a lost disk can lose acknowledged writes; once all nodes serve, remove it and restart this node"));
     }
   }
 
