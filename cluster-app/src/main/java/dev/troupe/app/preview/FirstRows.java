@@ -20,18 +20,20 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The columns and first rows of a table in any file system, and their forms for a command. */
+/**
+ * The columns and first rows of a table in any file system, and their forms for a command.
+ *
+ * @param unreadFiles how many files come after those that were read
+ */
 @InternalApi
-public record FirstRows(TableHead head) {
+public record FirstRows(TableHead head, int unreadFiles) {
   /** The most rows that a command shows. */
   public static final int MOST = 10_000;
 
-  private static final int MOST_FILES = 100;
   private static final Pattern TOO_WIDE = Pattern.compile("(?s)^(.{60}).+");
 
   /**
@@ -42,14 +44,22 @@ public record FirstRows(TableHead head) {
    */
   public static FirstRows read(
       LogSource source, String path, Map<String, String> parameters, int rows) throws IOException {
-    LoggedInput input = await(LoggedInput.of(source, List.of(path), parameters));
+    return read(source, path, parameters, rows, Integer.MAX_VALUE);
+  }
+
+  /** Likewise from at most so many files. */
+  static FirstRows read(
+      LogSource source, String path, Map<String, String> parameters, int rows, int mostFiles)
+      throws IOException {
+    LoggedInput input = await(LoggedInput.listed(source, List.of(path), parameters));
     TableHead head = new TableHead(List.of(), List.of());
     for (TableShape table : input.tables().values()) {
       head = head.followedBy(new TableHead(table.columns(), List.of()));
     }
     List<FileTree.Entry> files = input.listing().files();
-    for (int i = 0; i < Math.min(MOST_FILES, files.size()) && head.rows().size() < rows; i++) {
-      FileTree.Entry file = files.get(i);
+    int read = 0;
+    while (read < Math.min(mostFiles, files.size()) && head.rows().size() < rows) {
+      FileTree.Entry file = files.get(read++);
       if (file.kind() == FileTree.Kind.RECORDS) {
         throw new InvalidJobException(file.path() + " has records; `gfs cat` prints it");
       }
@@ -58,11 +68,11 @@ public record FirstRows(TableHead head) {
               TableHead.of(
                   file.path(),
                   new SourceFile(source, file.path(), file.length(), file.fileId()),
-                  Optional.ofNullable(input.logged().get(file.path())),
+                  await(input.loaded(source, file)),
                   parameters,
                   rows - head.rows().size()));
     }
-    return new FirstRows(head);
+    return new FirstRows(head, files.size() - read);
   }
 
   /** Adds {@code columns} and {@code rows}, for {@code --json}. */

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 final class ReaderMain {
   private static final int ROWS = 20;
   private static final int VERSIONS = 20;
+  private static final int FILES = 100;
   private static final int MOST_COLUMNS = 200;
   private static final int LONGEST_CELL = 200;
   private static final int LETTERS_OF_A_ROW = 10_000;
@@ -60,7 +61,8 @@ final class ReaderMain {
     Map<String, String> parameters =
         Map.of("input.ignore-table-log", String.valueOf(!order.isFolder()));
     String path = order.version().isEmpty() ? order.path() : order.path() + "@v" + order.version();
-    TableHead head = FirstRows.read(files, path, parameters, ROWS + 1).head();
+    FirstRows first = FirstRows.read(files, path, parameters, ROWS + 1, FILES);
+    TableHead head = first.head();
     List<Column> columns = head.columns().stream().limit(MOST_COLUMNS).toList();
     int width = Math.min(LONGEST_CELL, LETTERS_OF_A_ROW / Math.max(1, columns.size()));
     Map<String, Object> json = new HashMap<>();
@@ -76,7 +78,9 @@ final class ReaderMain {
             .map(row -> columns.stream().map(it -> cell(row.get(it.name()), width)).toList())
             .toList());
     json.put("allColumns", (long) head.columns().size());
-    json.put("more", head.rows().size() > ROWS);
+    boolean full = head.rows().size() > ROWS;
+    json.put("more", full || first.unreadFiles() > 0);
+    json.put("unreadFiles", full ? 0L : (long) first.unreadFiles());
     json.put("versions", order.isFolder() ? versions(files, order.path()) : List.of());
     return json;
   }

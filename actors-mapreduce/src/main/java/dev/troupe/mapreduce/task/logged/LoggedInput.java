@@ -39,7 +39,7 @@ public record LoggedInput(
   public static final String ONLY_FILES = "job.input.only-files";
 
   /** The planner holds the bitmaps of a job in its heap. */
-  private static final long MOST_BITMAP_BYTES = 64 << 20;
+  public static final long MOST_BITMAP_BYTES = 64 << 20;
 
   /** Fails with an {@link InvalidJobException} for a table that cannot be read. */
   public static CompletionStage<LoggedInput> of(
@@ -94,6 +94,16 @@ public record LoggedInput(
     return new LoggedInput(listing.withFiles(files), own, tables);
   }
 
+  /** What its log says of one file, with its bitmap; empty for a file of no such table. */
+  public CompletionStage<Optional<LoggedFile>> loaded(LogSource source, FileTree.Entry file) {
+    return new LoggedInput(
+            listing.withFiles(List.of(file)),
+            logged.subMap(file.path(), file.path() + "\0"),
+            tables)
+        .loaded(source)
+        .thenApply(one -> Optional.ofNullable(one.logged.get(file.path())));
+  }
+
   /** With the bitmaps of the files that will be read. */
   private CompletionStage<LoggedInput> loaded(LogSource source) {
     List<String> paths =
@@ -108,9 +118,13 @@ public record LoggedInput(
     List<DeletionVector> vectors =
         paths.stream().map(path -> logged.get(path).deleted().orElseThrow()).toList();
     if (vectors.stream().mapToLong(DeletionVector::bytes).sum() > MOST_BITMAP_BYTES) {
+      String table = logged.get(paths.get(0)).table();
       throw new InvalidJobException(
-          "the deletion vectors of %s are over 64 MiB; read fewer partitions, or apply them with REORG TABLE in Spark"
-              .formatted(logged.get(paths.get(0)).table()));
+          vectors.stream().anyMatch(vector -> vector.bytes() > MOST_BITMAP_BYTES)
+              ? "a deletion vector of %s is over 64 MiB; apply it with REORG TABLE in Spark"
+                  .formatted(table)
+              : "the deletion vectors of %s are over 64 MiB; read fewer partitions, or apply them with `troupe table compact`"
+                  .formatted(table));
     }
     return LogReader.find()
         .orElseThrow()

@@ -28,9 +28,9 @@ export const download = path => h('a', {
 
 const isNumber = type => /^(Integer|Long|Float|Double|BigDecimal)$/.test(type);
 
-function rows({ columns, rows, allColumns, more }, version) {
+function rows({ columns, rows, allColumns, more, unreadFiles }, version) {
   const title = version ? `Rows of version ${version}` : 'Rows';
-  if (columns.length === 0) return section(title, note('The table has no rows.'));
+  if (columns.length === 0 && !more) return section(title, note('The table has no rows.'));
   const kind = i => isNumber(columns[i].type) && 'number';
   return section(title,
     h('div', { class: 'rows', tabindex: 0 }, h('table', {},
@@ -38,8 +38,9 @@ function rows({ columns, rows, allColumns, more }, version) {
         h('th', { class: kind(i) }, h('b', {}, name(it.name)), h('small', { class: 'detail' }, name(it.type)))))),
       h('tbody', {}, rows.map(row => h('tr', {}, row.map((cell, i) =>
         h('td', { class: kind(i) }, cell === null ? h('i', { class: 'missing' }, 'null') : name(cell)))))))),
-    note(more ? `The first ${rows.length} rows` : count(rows.length, 'row'),
+    note(more && !unreadFiles ? `The first ${rows.length} rows` : count(rows.length, 'row'),
       allColumns > columns.length && `, and ${columns.length} of ${number(allColumns)} columns`, '. ',
+      unreadFiles > 0 && `The page has left ${count(unreadFiles, 'file')} unread. `,
       more && [code('troupe gfs head -n 1000'), ' shows more.']));
 }
 
