@@ -3,6 +3,7 @@
 import base64
 import datetime
 import decimal
+import json
 import os
 import uuid
 
@@ -97,6 +98,15 @@ pq.write_table(pa.Table.from_pandas(three.rename_axis("id")).slice(1), "index-st
 pq.write_table(pa.Table.from_pandas(three).slice(1), "index-default-stale.parquet")
 pd.DataFrame({"n": range(10)}, index=pd.RangeIndex(100, 150, 5, name="id")).to_parquet(
     "index-groups.parquet", row_group_size=3)
+
+places = pa.Table.from_pandas(pd.DataFrame({
+    "at": pd.to_datetime([morning, None]).as_unit("us").tz_localize("Europe/Berlin"),
+    "kind": pd.Categorical(["b", "a"]),
+    "place": [bytes([1, 1]) + bytes(19), None],
+}, index=pd.Index([4, 2], name="id")), preserve_index=True)
+geo = {"version": "1.1.0", "primary_column": "place",
+       "columns": {"place": {"encoding": "WKB", "geometry_types": ["Point"], "bbox": [0, 0, 0, 0]}}}
+pq.write_table(places.replace_schema_metadata({**places.schema.metadata, "geo": json.dumps(geo)}), "noted.parquet")
 
 times = pd.to_datetime([morning, None, None])
 pd.DataFrame({"span": spans, "at": times.as_unit("us"), "seconds": times.as_unit("s")}).rename_axis(

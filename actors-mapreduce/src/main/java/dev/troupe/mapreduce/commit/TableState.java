@@ -46,6 +46,7 @@ public record TableState(
    * @param partition its folder in a plain table, and else its values in the log
    * @param rows without the deleted ones; empty if only the file itself tells
    * @param deleted how many rows its deletion vector has
+   * @param vectorBytes the length of that vector
    */
   @InternalApi
   public record File(
@@ -54,7 +55,8 @@ public record TableState(
       String identity,
       String partition,
       OptionalLong rows,
-      long deleted) {}
+      long deleted,
+      long vectorBytes) {}
 
   public boolean hasLog() {
     return version.isPresent();
@@ -128,6 +130,7 @@ public record TableState(
                         TableFiles.identity(file),
                         table.folderOf(file),
                         OptionalLong.empty(),
+                        0,
                         0))
             .toList(),
         Set.of());

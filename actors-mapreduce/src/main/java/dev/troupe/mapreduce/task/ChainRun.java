@@ -270,7 +270,12 @@ public final class ChainRun implements Steps {
 
   /** Keeps a small file until the chain ends, and returns its path. */
   public String save(byte[] bytes) throws InterruptedException {
-    String path = folder + "/before-step-" + (count + 1);
+    return save("", bytes);
+  }
+
+  /** Likewise for one of several files before a step, which differ in their suffixes. */
+  public String save(String suffix, byte[] bytes) throws InterruptedException {
+    String path = folder + "/before-step-" + (count + 1) + suffix;
     backend.write(path, bytes);
     return path;
   }

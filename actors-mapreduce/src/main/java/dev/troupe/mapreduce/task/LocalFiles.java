@@ -86,7 +86,7 @@ public final class LocalFiles {
       throws IOException {
     return InputCheck.check(
         LogSource.await(
-            LoggedInput.of(new LocalTree(), List.of(NativeText.fileName(input)), parameters)),
+            LoggedInput.listed(new LocalTree(), List.of(NativeText.fileName(input)), parameters)),
         row,
         parameters,
         new InputCheck.Source() {

@@ -10,8 +10,10 @@ import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.commit.TableState.File;
 import dev.troupe.mapreduce.task.ChainRun;
+import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.FileFacts;
@@ -19,6 +21,7 @@ import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.FoundColumns;
 import dev.troupe.mapreduce.task.table.ParquetValues;
 import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.mapreduce.task.table.TypeNotes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,10 +47,18 @@ final class FileRewriter {
   /** One old file of a plain table for each set of stored types. */
   private final Map<Map<String, String>, String> types = new HashMap<>();
 
+  private final TypeNotes notes;
   private long oldRows;
   private int written;
 
   FileRewriter(JobFiles files, ChainRun chain, TableState table, List<File> old) {
+    this(files, chain, table, old, false);
+  }
+
+  /** With {@code forNewRows} the old files stay, and only give other rows their types. */
+  FileRewriter(
+      JobFiles files, ChainRun chain, TableState table, List<File> old, boolean forNewRows) {
+    notes = BinaryFormat.named(BinaryFormat.PARQUET).typeNotes(table.path(), forNewRows);
     this.files = files;
     this.chain = chain;
     this.table = table;
@@ -73,6 +84,7 @@ final class FileRewriter {
           oldRows += facts.rows() - file.deleted();
           if (!table.hasLog()) {
             types.putIfAbsent(facts.types(), file.path());
+            notes.add(file.path(), facts);
           }
         });
   }
@@ -86,22 +98,46 @@ final class FileRewriter {
   Steps.Step copy(Map<String, String> given, Optional<String> columns) throws InterruptedException {
     String list =
         chain.save(old.stream().map(File::path).collect(Collectors.joining("\0")).getBytes(UTF_8));
-    if (columns.isEmpty()) {
-      chain.backend().write(list + "-columns", ownColumns().toJson().getBytes(UTF_8));
-    }
+    String found =
+        columns.isPresent()
+            ? columns.get()
+            : chain.save("-columns", ownColumns().toJson().getBytes(UTF_8));
     Map<String, String> all = new TreeMap<>(given);
     all.putAll(chain.backend().kept(Optional.empty()));
-    all.putAll(Convert.rewriting(table.path(), columns.orElse(list + "-columns")));
+    all.putAll(Convert.rewriting(table.path(), found));
     all.put(LoggedInput.ONLY_FILES, list);
     all.put(OutputKinds.KIND, table.hasLog() ? "delta" : "parquet");
     all.put(TableParameters.FOLDERS, String.join(",", table.shape().partitionedBy()));
+    all.putAll(typeParameters());
+    return chain.runWith(new Convert.Copy(), List.of(table.input()), all);
+  }
+
+  /** By these a job's writer keeps to the old files' types. */
+  Map<String, String> typeParameters() throws InterruptedException {
+    Map<String, String> all = new TreeMap<>();
     if (stores("_NANOS")) {
       all.put(ParquetValues.TIMESTAMPS, "nanos");
     }
     if (stores("TIME_")) {
       all.put("output.times", "native");
     }
-    return chain.runWith(new Convert.Copy(), List.of(table.input()), all);
+    Optional<String> text = notes.text();
+    if (text.isPresent()) {
+      all.put(
+          SideFiles.PREFIX + TypeNotes.SIDE_FILE, chain.save("-notes", text.get().getBytes(UTF_8)));
+    }
+    return all;
+  }
+
+  /** Refuses parts with new rows unless they have the types of which their notes speak. */
+  void checkNotesFit(Steps.Step copy) {
+    if (notes.text().isPresent()) {
+      Footers.forEach(files, partsOf(copy), (part, facts) -> checkTypes(facts));
+    }
+  }
+
+  private void checkTypes(FileFacts part) {
+    types.forEach((own, file) -> UpkeepRules.checkTypes(table.path(), own, file, part));
   }
 
   private boolean stores(String inType) {
@@ -146,7 +182,7 @@ final class FileRewriter {
     Tables.await(files.makeFolder(staged));
     parts.forEach(
         (part, facts) -> {
-          types.forEach((own, file) -> UpkeepRules.checkTypes(table.path(), own, file, facts));
+          checkTypes(facts);
           if (facts.rows() == 0 && !(keepsEmpty && written == 0)) {
             Tables.await(files.delete(part.path()));
             return;
@@ -168,6 +204,7 @@ final class FileRewriter {
                     part.path(),
                     part.path().substring(copy.folder().length(), part.path().lastIndexOf('/')),
                     OptionalLong.empty(),
+                    0,
                     0))
         .toList();
   }

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.upkeep;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
@@ -21,12 +23,15 @@ import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnLists;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.mapreduce.task.table.WholeRows;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -296,7 +301,7 @@ public abstract class TableChange implements Chain {
     public Steps.Step run(Steps steps) throws InterruptedException {
       ChainRun chain = (ChainRun) steps;
       chain.backend().rewrite(Rewrite.begun(Operation.MERGE, table));
-      Convert.Converted converted = Convert.convert(steps);
+      Convert.Converted converted = convert(chain);
       String staged = converted.rows().folder();
       long added = converted.rows().counter(Counters.MAP_OUTPUT_RECORDS);
       if (added > RowMatch.MOST_KEYS) {
@@ -337,6 +342,23 @@ public abstract class TableChange implements Chain {
                   InputFilter.NONE,
                   Map.of("numSourceRows", added, "numTargetRowsUpdated", sum(found))));
       return converted.rows();
+    }
+
+    /** Other programs take a plain table's types from its first file, so the new rows get those. */
+    private Convert.Converted convert(ChainRun chain) throws InterruptedException {
+      List<File> first =
+          table.files().stream()
+              .filter(file -> !table.hasLog() && file.bytes() > 0)
+              .min(Comparator.comparing(File::path))
+              .stream()
+              .toList();
+      FileRewriter model = new FileRewriter(files, chain, table, first, true);
+      Map<String, String> copying = model.typeParameters();
+      byte[] columns = ColumnLists.text(table.shape().columns()).getBytes(UTF_8);
+      copying.put(SideFiles.PREFIX + WholeRows.COLUMNS, chain.save("-columns", columns));
+      Convert.Converted converted = Convert.convert(chain, copying);
+      model.checkNotesFit(converted.rows());
+      return converted;
     }
 
     private void checkSpellings(String staged, Map<String, String> parameters) {

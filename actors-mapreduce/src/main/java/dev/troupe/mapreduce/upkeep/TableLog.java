@@ -56,9 +56,14 @@ public interface TableLog {
   @InternalApi
   record Retention(Optional<Duration> retain, boolean force, boolean dryRun, Instant now) {}
 
-  /** The files that a vacuum has deleted, or would. */
+  /**
+   * The files that a vacuum has deleted, or would.
+   *
+   * @param whyLogStays names a property of the table by which expired entries may stay
+   */
   @InternalApi
-  record Vacuumed(List<FileTree.Entry> data, List<FileTree.Entry> log) {}
+  record Vacuumed(
+      List<FileTree.Entry> data, List<FileTree.Entry> log, Optional<String> whyLogStays) {}
 
   /** Empty for a folder without a log. */
   static Optional<TableLog> of(LogSource source, String folder) {

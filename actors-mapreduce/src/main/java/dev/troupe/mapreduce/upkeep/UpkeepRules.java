@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.commit.TableState.File;
 import dev.troupe.mapreduce.task.filter.RowFilter;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
@@ -68,8 +69,12 @@ final class UpkeepRules {
    * By partition, the files that are worth merging: several small ones, and any with deleted rows.
    */
   static List<List<File>> mergeable(TableState table) {
+    return mergeable(table, table.files());
+  }
+
+  private static List<List<File>> mergeable(TableState table, List<File> among) {
     Map<String, List<File>> partitions = new TreeMap<>();
-    for (File file : table.files()) {
+    for (File file : among) {
       if ((file.bytes() > 0 && file.bytes() <= SMALL) || file.deleted() > 0) {
         partitions.computeIfAbsent(table.valuesOf(file), none -> new ArrayList<>()).add(file);
       }
@@ -79,13 +84,27 @@ final class UpkeepRules {
         .toList();
   }
 
-  /** As many of those as one commit takes. */
+  /**
+   * As many of those as one job and one commit take. A vector that is too large for any job comes
+   * last, and that job's refusal names the remedy.
+   */
   static List<File> compacted(TableState table) {
-    return mergeable(table).stream()
-        .limit(MOST_NAMES)
-        .flatMap(List::stream)
-        .limit(table.hasLog() ? MOST_LOGGED_FILES : MOST_NAMES)
-        .toList();
+    List<List<File>> all = mergeable(table);
+    List<File> fitting = new ArrayList<>();
+    long room = LoggedInput.MOST_BITMAP_BYTES;
+    for (File file : all.stream().flatMap(List::stream).toList()) {
+      if (file.vectorBytes() <= room) {
+        room -= file.vectorBytes();
+        fitting.add(file);
+      }
+    }
+    List<List<File>> chosen = mergeable(table, fitting);
+    return (chosen.isEmpty() ? all : chosen)
+        .stream()
+            .limit(MOST_NAMES)
+            .flatMap(List::stream)
+            .limit(table.hasLog() ? MOST_LOGGED_FILES : MOST_NAMES)
+            .toList();
   }
 
   /** The value that the user's text is in this column. */

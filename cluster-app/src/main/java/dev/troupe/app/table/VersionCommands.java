@@ -195,7 +195,7 @@ final class VersionCommands {
                               client,
                               "vacuum",
                               folder -> it.vacuum(tables.files(), table, retention, folder)))
-              .orElse(new TableLog.Vacuumed(List.of(), List.of()));
+              .orElse(new TableLog.Vacuumed(List.of(), List.of(), Optional.empty()));
       List<FileTree.Entry> all = Stream.concat(gone.data().stream(), gone.log().stream()).toList();
       long bytes = all.stream().mapToLong(FileTree.Entry::length).sum();
       result
@@ -203,7 +203,8 @@ final class VersionCommands {
           .put("dryRun", dryRun)
           .put("dataFiles", gone.data().size())
           .put("logFiles", gone.log().size())
-          .put("bytes", bytes);
+          .put("bytes", bytes)
+          .put("whyLogStays", gone.whyLogStays().orElse(null));
       all.stream().map(FileTree.Entry::path).forEach(result.putArray("paths")::add);
       if (dryRun) {
         say(all.stream().map(file -> List.of(file.path())).toList());
@@ -220,6 +221,7 @@ final class VersionCommands {
                     count(gone.data().size(), "data file"),
                     count(gone.log().size(), "file"),
                     count(bytes, "byte")));
+        gone.whyLogStays().ifPresent(why -> say(why));
       }
     }
 

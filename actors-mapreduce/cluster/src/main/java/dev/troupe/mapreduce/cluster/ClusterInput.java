@@ -21,7 +21,7 @@ record ClusterInput(JobFiles files) implements InputCheck.Source {
     LoggedInput listing;
     try {
       listing =
-          LoggedInput.of(LogSource.of(files), List.of(input), parameters)
+          LoggedInput.listed(LogSource.of(files), List.of(input), parameters)
               .toCompletableFuture()
               .join();
     } catch (CompletionException e) {

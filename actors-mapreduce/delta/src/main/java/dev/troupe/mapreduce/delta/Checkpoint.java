@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
@@ -28,6 +29,8 @@ import org.slf4j.LoggerFactory;
 final class Checkpoint {
 
   private static final String INTERVAL = "delta.checkpointInterval";
+  private static final String AS_STRUCT = "delta.checkpoint.writeStatsAsStruct";
+  private static final String AS_JSON = "delta.checkpoint.writeStatsAsJson";
   private static final Logger LOG = LoggerFactory.getLogger(Checkpoint.class);
 
   private static final List<Column> COLUMNS =
@@ -103,13 +106,23 @@ final class Checkpoint {
         name, Column.Kind.MAP, List.of(Column.of("key", STRING), Column.of("value", STRING)));
   }
 
-  /** A table that asks for another form of statistics is left to its other writers. */
   static boolean isDue(Snapshot table, long entries) {
-    Action properties = table.properties();
-    String interval = properties.textOr(INTERVAL, "");
+    String interval = table.properties().textOr(INTERVAL, "");
     return entries >= (interval.matches("\\d{1,9}") ? Integer.parseInt(interval) : 10)
-        && !properties.isTrue("delta.checkpoint.writeStatsAsStruct")
-        && !properties.textOr("delta.checkpoint.writeStatsAsJson", "").equalsIgnoreCase("false");
+        && otherStatistics(table.properties()).isEmpty();
+  }
+
+  /**
+   * The property by which a table asks for another form of statistics. Such a table is left to its
+   * other writers.
+   */
+  static Optional<String> otherStatistics(Action properties) {
+    if (properties.isTrue(AS_STRUCT)) {
+      return Optional.of(AS_STRUCT + " = true");
+    }
+    return properties.textOr(AS_JSON, "").equalsIgnoreCase("false")
+        ? Optional.of(AS_JSON + " = false")
+        : Optional.empty();
   }
 
   /**

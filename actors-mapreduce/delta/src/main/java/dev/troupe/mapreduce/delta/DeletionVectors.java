@@ -118,7 +118,8 @@ final class DeletionVectors {
                     .thenApply(List::of));
   }
 
-  private static CompletionStage<Entry> entry(LogSource source, String path) {
+  /** Refuses a file of vectors that is not there. */
+  static CompletionStage<Entry> entry(LogSource source, String path) {
     return source
         .exists(path)
         .thenCompose(

@@ -61,7 +61,8 @@ public final class DeltaLog implements TableLog {
               table.key(file),
               PlainText.json(partitions.identity(file)),
               rows(file, statistics),
-              deleted(file)));
+              ofVector(file, "cardinality"),
+              ofVector(file, "sizeInBytes")));
     }
     return new TableState(
         path,
@@ -86,14 +87,12 @@ public final class DeltaLog implements TableLog {
 
   private static OptionalLong rows(Action file, Action statistics) {
     return statistics.fields().get("numRecords") instanceof Number count
-        ? OptionalLong.of(count.longValue() - deleted(file))
+        ? OptionalLong.of(count.longValue() - ofVector(file, "cardinality"))
         : OptionalLong.empty();
   }
 
-  private static long deleted(Action file) {
-    return DeletionVectors.isIn(file)
-        ? file.object(DeletionVectors.FIELD).number("cardinality")
-        : 0;
+  private static long ofVector(Action file, String field) {
+    return DeletionVectors.isIn(file) ? file.object(DeletionVectors.FIELD).number(field) : 0;
   }
 
   /** Counts a table's rows while its files come and go. */

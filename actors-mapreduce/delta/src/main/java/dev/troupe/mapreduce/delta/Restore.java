@@ -2,6 +2,8 @@ package dev.troupe.mapreduce.delta;
 
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.logged.DeletionVector;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.upkeep.TableLog;
@@ -30,7 +32,7 @@ final class Restore {
     Snapshot table = Tables.await(log.newest(listing));
     check(table, old);
     // A vacuum deletes in the step that makes a version, so none comes between this and the commit.
-    Tables.await(LoggedInput.of(log.source(), List.of(path + "@v" + version), Map.of()));
+    checkFiles(log.source(), path + "@v" + version);
     long millis = System.currentTimeMillis();
     List<Action> added = lacking(old, table);
     List<Action> removed = lacking(table, old);
@@ -88,6 +90,22 @@ final class Restore {
           "version %s of %s cannot be restored, as %s; `mr convert --to delta --mode replace-all %2$s@v%1$s %2$s` copies its rows"
               .formatted(old.version(), table.table, why));
     }
+  }
+
+  /** Refuses a version that lacks a data file or a deletion vector. It reads neither. */
+  private static void checkFiles(LogSource source, String version) {
+    List<String> vectors =
+        Tables.await(LoggedInput.listed(source, List.of(version), Map.of()))
+            .logged()
+            .values()
+            .stream()
+            .flatMap(file -> file.deleted().stream())
+            .map(DeletionVector::file)
+            .filter(path -> !path.isEmpty())
+            .distinct()
+            .toList();
+    Tables.await(
+        Batches.flatMap(vectors, path -> DeletionVectors.entry(source, path).thenApply(List::of)));
   }
 
   /** The files of one version that the other lacks. */

@@ -84,7 +84,7 @@ final class Vacuum {
       }
       data.removeIf(file -> !deleted.contains(file.path()));
     }
-    return new TableLog.Vacuumed(data, oldLog);
+    return new TableLog.Vacuumed(data, oldLog, rules.whyLogStays());
   }
 
   private void note(Action file, long millis, Map<String, Long> removed) {

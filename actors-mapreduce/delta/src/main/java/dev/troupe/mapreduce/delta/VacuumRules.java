@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 record VacuumRules(Snapshot table, Instant now, Duration files, Optional<Duration> log) {
   private static final String OF_FILES = "delta.deletedFileRetentionDuration";
   private static final String OF_LOG = "delta.logRetentionDuration";
+  private static final String CLEANUP = "delta.enableExpiredLogCleanup";
   private static final Pattern PERIOD =
       Pattern.compile("(?i)(?:interval +)?(\\d{1,6}) +(second|minute|hour|day|week)s?");
   private static final Pattern DATA = Pattern.compile("(?s).*\\.parquet|deletion_vector_.*\\.bin");
@@ -66,8 +67,7 @@ record VacuumRules(Snapshot table, Instant now, Duration files, Optional<Duratio
     } else if (asked.retain().isPresent()) {
       log = Collections.max(List.of(log, files));
     }
-    boolean trims =
-        !properties.textOr("delta.enableExpiredLogCleanup", "").equalsIgnoreCase("false");
+    boolean trims = !properties.textOr(CLEANUP, "").equalsIgnoreCase("false");
     return new VacuumRules(table, asked.now(), files, Optional.of(log).filter(time -> trims));
   }
 
@@ -192,5 +192,16 @@ record VacuumRules(Snapshot table, Instant now, Duration files, Optional<Duratio
   Optional<Long> firstKept(NavigableMap<Long, Long> times, NavigableSet<Long> checkpoints) {
     return log.flatMap(time -> newestAt(times, now.minus(time)))
         .map(version -> checkpoints.floor(Math.min(version, table.version() - KEPT_VERSIONS)));
+  }
+
+  /** Says which of the table's properties keeps its log from being trimmed, if any. */
+  Optional<String> whyLogStays() {
+    return log.isEmpty()
+        ? Optional.of("the log stays whole, as the table has " + CLEANUP + " = false")
+        : Checkpoint.otherStatistics(table.properties())
+            .map(
+                property ->
+                    "the log is trimmed only up to a checkpoint of another writer, such as Spark: Troupe writes none for a table with "
+                        + property);
   }
 }

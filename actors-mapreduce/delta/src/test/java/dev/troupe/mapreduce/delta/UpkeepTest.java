@@ -19,10 +19,12 @@ import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.rows.TableHead;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.PlainText;
+import dev.troupe.mapreduce.task.table.TypeNotes;
 import dev.troupe.mapreduce.upkeep.RecordSource;
 import dev.troupe.mapreduce.upkeep.TableChange;
 import dev.troupe.mapreduce.upkeep.TableChange.Result;
@@ -30,6 +32,8 @@ import dev.troupe.mapreduce.upkeep.TableLog;
 import dev.troupe.mapreduce.upkeep.Tables;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +46,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -437,6 +442,125 @@ class UpkeepTest {
         .hasMessageContaining("as INT_8, which would be INT32");
     await(files.write(table + "/export/c.parquet", narrow));
     assertThatThrownBy(this::compact).hasMessageContaining("may be no part of that table");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"parquet", "delta"})
+  void anUpsertErasesNoColumnThatARowLacks(String kind) throws IOException {
+    String whole = "{'id':1,'app':'a','bill':{'tax':2,'tip':3},'total':4}";
+    run(
+        new Convert(),
+        List.of(csv(Logs.json(whole))),
+        Map.of("output.kind", kind, "output.folders-by", "app"));
+    String other = Logs.json(whole.replace("1", "2"));
+
+    Map.of(",'total':4", "total", "'app':'a',", "app", ",'tip':3", "bill.tip")
+        .forEach(
+            (leftOut, column) ->
+                assertThatThrownBy(
+                        () -> run(upsert(other + ";" + Logs.json(whole.replace(leftOut, "")))))
+                    .hasMessageContaining("column " + column + ": a row lacks it"));
+    List<String> inputs = List.of(csv(other), csv("id,app,bill;1,a,"));
+    assertThatThrownBy(
+            () -> run(TableChange.upsert(files, tables.open(table), inputs, List.of("id"))))
+        .hasMessageContaining(inputs.get(1) + ": column total");
+
+    run(upsert(Logs.json(whole.replace("4", "null"))));
+    assertThat(rows()).containsExactly(Logs.json("a {'tax':2,'tip':3} 1 null"));
+  }
+
+  /** Copies a file that pandas has written into the table. */
+  private void put(String written, String name) throws IOException {
+    Path source = Path.of("../formats/src/test/resources/written", written + ".parquet");
+    await(files.write(table + "/" + name + ".parquet", Files.readAllBytes(source)));
+  }
+
+  /** What each file notes for other programs. */
+  private List<String> typeNotes() throws IOException {
+    BinaryFormat parquet = BinaryFormat.named(BinaryFormat.PARQUET);
+    List<String> all = new ArrayList<>();
+    for (FileTree.Entry file : await(files.listing(List.of(table))).files()) {
+      TypeNotes notes = parquet.typeNotes(table, false);
+      notes.add(
+          "", parquet.facts(new FileEnd(await(LogSource.of(files).read(file)), file.length())));
+      all.add(notes.text().orElse(""));
+    }
+    return all;
+  }
+
+  @Test
+  void aPlainTableKeepsTheTypesThatItsWriterHasNoted() throws IOException {
+    put("noted", "a");
+    put("noted", "b");
+    String before = typeNotes().get(0);
+    assertThat(before).contains("Europe/Berlin", "index_columns", "Point").doesNotContain("bbox");
+
+    run(compact().orElseThrow());
+    assertThat(typeNotes()).containsExactly(before);
+    run(upsert("id,at,kind,place;7,2026-12-01T09:00:00Z,c,"));
+    assertThat(typeNotes()).containsExactlyInAnyOrder(before, before.replace("\\\"Point\\\"", ""));
+  }
+
+  @Test
+  void notedTypesThatWouldNotStayAreRefused() throws IOException {
+    put("noted", "a");
+    String kinds =
+        IntStream.range(0, 128)
+            .mapToObj(n -> ";%s,,k%<s,".formatted(n))
+            .collect(Collectors.joining());
+    assertThatThrownBy(() -> run(upsert("id,at,kind,place" + kinds)))
+        .hasMessageContaining("column kind: it is a category of at most 127");
+    for (Map.Entry<String, String> other :
+        Map.of(
+                "index-default",
+                "note about pandas' index",
+                "index-unnamed",
+                "only as a range",
+                "pandas",
+                "an ordered category")
+            .entrySet()) {
+      put(other.getKey(), other.getKey());
+      assertThatThrownBy(() -> run(compact().orElseThrow())).hasMessageContaining(other.getValue());
+      await(files.delete(table + "/" + other.getKey() + ".parquet"));
+    }
+  }
+
+  @Test
+  void vectorsThatAreTooLargeForOneJobAreCompactedInTurnsAndRestored() {
+    String features = ",'readerFeatures':['deletionVectors'],'writerFeatures':['deletionVectors']";
+    entry(0, Logs.protocol(3, 7, features), Logs.metadata("'app'", "", "app string", "id long"));
+    String vectors = table + "/vectors.bin";
+    await(files.write(vectors, new byte[1]));
+    for (int n = 1; n <= 3; n++) {
+      String add =
+          file("app=a/" + n + ".parquet", n).replace("\"size\"", "\"stats\":\"{}\",\"size\"");
+      entry(
+          n,
+          Logs.withVector(add, "p", vectors, 0)
+              .replace("\"sizeInBytes\":34", "\"sizeInBytes\":" + (30 << 20)));
+    }
+
+    assertThat(TableChange.leftByCompaction(tables.open(table))).isEqualTo(1);
+    restore(0);
+    assertThat(restore(3).filesAdded()).isEqualTo(3);
+    await(files.delete(vectors));
+    assertThatThrownBy(() -> restore(1)).hasMessageContaining("vectors.bin is not there");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "checkpoint.writeStatsAsStruct = true",
+        "checkpoint.writeStatsAsJson = false",
+        "enableExpiredLogCleanup = false"
+      })
+  void aVacuumNamesThePropertyThatKeepsTheLog(String property) {
+    TableLog.Retention dryRun =
+        new TableLog.Retention(Optional.empty(), false, true, Instant.now());
+    create("");
+    assertThat(LOG.vacuum(files, table, dryRun, "").whyLogStays()).isEmpty();
+    entry(1, Logs.metadata("", "'delta." + property.replace(" = ", "':'") + "'", "id long"));
+    assertThat(LOG.vacuum(files, table, dryRun, "").whyLogStays().orElseThrow()).endsWith(property);
   }
 
   private TableLog.Restored restore(long version) {

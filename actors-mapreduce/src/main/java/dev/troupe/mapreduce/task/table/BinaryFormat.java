@@ -61,6 +61,15 @@ public interface BinaryFormat {
   }
 
   /**
+   * For files of this table.
+   *
+   * @param forNewRows whether the notes go to other rows than those files have
+   */
+  default TypeNotes typeNotes(String table, boolean forNewRows) {
+    throw new InvalidJobException("jobs do not write " + name());
+  }
+
+  /**
    * A writer that compresses as the job asks, and closes the stream.
    *
    * @param declared see {@link Outline#declared}

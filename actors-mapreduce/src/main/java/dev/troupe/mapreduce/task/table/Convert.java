@@ -68,7 +68,7 @@ public final class Convert implements Chain {
 
   @Override
   public Steps.Step run(Steps steps) throws InterruptedException {
-    return convert(steps).rows();
+    return convert(steps, Map.of()).rows();
   }
 
   /**
@@ -79,8 +79,9 @@ public final class Convert implements Chain {
   @InternalApi
   public record Converted(Steps.Step rows, String columns) {}
 
-  /** Runs the chain's jobs. */
-  public static Converted convert(Steps steps) throws InterruptedException {
+  /** Runs the chain's jobs, of which the last one gets these parameters too. */
+  public static Converted convert(Steps steps, Map<String, String> ofCopy)
+      throws InterruptedException {
     OutputKind kind =
         OutputKinds.table(steps.parameters())
             .orElseThrow(
@@ -157,6 +158,7 @@ public final class Convert implements Chain {
       copying.remove(TableParameters.FOLDERS);
     }
     copying.put(SideFiles.PREFIX + FoundColumns.OF_OUTPUT, result(columns));
+    copying.putAll(ofCopy);
     return new Converted(steps.run(new Copy(), steps.inputs(), copying), result(columns));
   }
 
@@ -423,6 +425,7 @@ public final class Convert implements Chain {
     private List<String> untypedFolders;
     private List<Boolean> keepsJson;
     private Optional<RowMatch> leftOut;
+    private Optional<WholeRows> whole;
     private boolean rewrites;
 
     @Override
@@ -434,6 +437,7 @@ public final class Convert implements Chain {
     public void begin(Context<Object[], Nothing> context) {
       FoundColumns found = FoundColumns.of(context.parameters());
       leftOut = RowMatch.of(context.parameters());
+      whole = WholeRows.of(context.parameters());
       rewrites = context.parameters().asMap().containsKey(LoggedInput.ONLY_FILES);
       columns = found.row().children();
       untypedFolders = found.untypedFolders();
@@ -488,6 +492,11 @@ public final class Convert implements Chain {
             && untypedFolders.contains(columns.get(place).name())) {
           FolderTexts.checkSpelling(columns.get(place), text, values[place], row.sources().get(i));
         }
+      }
+      try {
+        whole.ifPresent(required -> required.check(row));
+      } catch (BadValue e) {
+        throw misfit(e, context);
       }
       context.emit(values, Nothing.NOTHING);
     }

@@ -10,6 +10,8 @@ import org.apache.pekko.annotation.InternalApi;
  * @param types the stored type of each leaf, by a path such as {@code lines[].price}. They are
  *     equal where other programs see the same type.
  * @param complete the columns that are known to have a value in each row
+ * @param notes its metadata, as far as that can matter for {@link TypeNotes}
  */
 @InternalApi
-public record FileFacts(long rows, Map<String, String> types, Set<String> complete) {}
+public record FileFacts(
+    long rows, Map<String, String> types, Set<String> complete, Map<String, String> notes) {}

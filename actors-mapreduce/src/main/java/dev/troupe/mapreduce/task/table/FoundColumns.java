@@ -39,7 +39,7 @@ public record FoundColumns(Column row, Column folders) {
         : new FoundColumns(TypeInference.NO_COLUMNS, TypeInference.NO_COLUMNS);
   }
 
-  private static FoundColumns read(Parameters parameters, String sideFile) {
+  static FoundColumns read(Parameters parameters, String sideFile) {
     try {
       JsonValue json = JsonValue.parse(Files.readString(SideFiles.find(parameters, sideFile)));
       JsonValue folders = json.get(FOLDERS_AT);

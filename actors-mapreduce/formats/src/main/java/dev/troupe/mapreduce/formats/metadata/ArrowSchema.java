@@ -29,21 +29,25 @@ import org.apache.arrow.flatbuf.Type;
 final class ArrowSchema {
   static final String KEY = "ARROW:schema";
 
-  private static final int CONTINUATION = -1;
+  static final int CONTINUATION = -1;
   private static final long MILLIS_PER_DAY = 86_400_000;
   private static final int WIDE_BITS = 128;
   private static final int WIDE_DIGITS = 39;
 
   private ArrowSchema() {}
 
-  /** Takes a message of Arrow's IPC format, in Base64. */
   static Meaning parse(String note) {
+    Schema schema = schema(note);
+    return record(schema.fieldsLength(), schema::fields);
+  }
+
+  /** Takes a message of Arrow's IPC format, in Base64. */
+  static Schema schema(String note) {
     ByteBuffer bytes =
         ByteBuffer.wrap(Base64.getDecoder().decode(note)).order(ByteOrder.LITTLE_ENDIAN);
     // Before Arrow 0.15 the length stood first.
     bytes.position(bytes.getInt(0) == CONTINUATION ? 2 * Integer.BYTES : Integer.BYTES);
-    Schema schema = (Schema) Message.getRootAsMessage(bytes).header(new Schema());
-    return record(schema.fieldsLength(), schema::fields);
+    return (Schema) Message.getRootAsMessage(bytes).header(new Schema());
   }
 
   private static Meaning record(int count, IntFunction<Field> field) {

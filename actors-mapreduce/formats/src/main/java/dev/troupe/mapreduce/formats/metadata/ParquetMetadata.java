@@ -23,7 +23,12 @@ public record ParquetMetadata(String writer, Map<String, String> notes) {
 
   /** Whether a note with this key can matter. */
   public static boolean isKnown(String key) {
-    return List.of(ArrowSchema.KEY, PandasTypes.KEY, TextTimes.KEY, DeclaredColumns.KEY)
+    return List.of(
+                ArrowSchema.KEY,
+                PandasTypes.KEY,
+                GatheredNotes.GEO,
+                TextTimes.KEY,
+                DeclaredColumns.KEY)
             .contains(key)
         || key.startsWith(SparkCalendar.PREFIX);
   }

@@ -10,7 +10,8 @@ import org.apache.parquet.format.Type;
 
 /**
  * Encodes a chunk's pages as indexes into a dictionary. It gives up for the rest of the chunk if
- * the first page gets no shorter by that, or when the dictionary outgrows its bound.
+ * the first page gets no shorter by that, or when the dictionary outgrows its bound. That of a
+ * category never does, as polars reads such a column in no other encoding.
  */
 final class DictionaryEncoder {
   private static final long SPREAD = 0x9E3779B97F4A7C15L;
@@ -20,6 +21,7 @@ final class DictionaryEncoder {
   private final int width;
 
   private final int mostBytes;
+  private final boolean category;
 
   /** In the plain encoding. */
   private final ByteSink entries = new ByteSink(Integer.MAX_VALUE - 8);
@@ -37,7 +39,8 @@ final class DictionaryEncoder {
   private int usedEntries;
   private int usedBytes;
 
-  DictionaryEncoder(Type type, int mostBytes) {
+  DictionaryEncoder(Type type, int mostBytes, boolean category) {
+    this.category = category;
     this.mostBytes = mostBytes;
     width =
         switch (type) {
@@ -56,7 +59,8 @@ final class DictionaryEncoder {
     boolean fits =
         width == 0 ? findArrays(page.array(), indexes) : findNumbers(page.array(), indexes);
     BytesInput encoded = fits ? runs(indexes) : null;
-    if (!fits || (usedEntries == 0 && encoded.size() + entries.length() >= page.length())) {
+    if (!fits
+        || (!category && usedEntries == 0 && encoded.size() + entries.length() >= page.length())) {
       slots = null;
       keys = null;
       offsets = null;
@@ -70,6 +74,15 @@ final class DictionaryEncoder {
   /** How many entries the encoded pages need. */
   int usedEntries() {
     return usedEntries;
+  }
+
+  boolean isUsed() {
+    return category || usedEntries > 0;
+  }
+
+  /** The heap that a dictionary without a bound takes, which is ten times its size. */
+  long unboundedBytes() {
+    return category ? 10L * entries.length() : 0;
   }
 
   BytesInput usedBytes() {
@@ -134,7 +147,7 @@ final class DictionaryEncoder {
 
   /** Returns the new entry's index, or -1 if there is no room for it. */
   private int add(int slot, long key, byte[] page, int at, int length) {
-    if (length > mostBytes - entries.length()) {
+    if (!category && length > mostBytes - entries.length()) {
       return -1;
     }
     keys[size] = key;
@@ -161,7 +174,7 @@ final class DictionaryEncoder {
   }
 
   private BytesInput runs(int[] indexes) throws IOException {
-    int bits = Decoders.width(size - 1);
+    int bits = Decoders.width(Math.max(0, size - 1));
     var runs =
         new RunLengthBitPackingHybridEncoder(
             bits, mostBytes / 8, mostBytes, HeapByteBufferAllocator.getInstance());

@@ -25,7 +25,7 @@ final class FooterFacts {
         complete.add(column.name());
       }
     }
-    return new FileFacts(footer.rows(), types, complete);
+    return new FileFacts(footer.rows(), types, complete, footer.metadata().notes());
   }
 
   private static boolean lacksNone(Footer.Group group, SchemaNode leaf) {

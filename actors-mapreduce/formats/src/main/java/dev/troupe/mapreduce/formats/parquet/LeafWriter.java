@@ -39,7 +39,8 @@ final class LeafWriter {
   private long missingInChunk;
   private int firstRow;
 
-  LeafWriter(SchemaNode leaf, ChunkWriter chunk, int pageBytes, boolean allBounds) {
+  LeafWriter(
+      SchemaNode leaf, ChunkWriter chunk, int pageBytes, boolean allBounds, boolean category) {
     this.chunk = chunk;
     type = leaf.element().type;
     bounds = new ChunkBounds(leaf.element(), allBounds);
@@ -49,7 +50,7 @@ final class LeafWriter {
     dictionary =
         type == Type.BOOLEAN || type == Type.FIXED_LEN_BYTE_ARRAY
             ? null
-            : new DictionaryEncoder(type, pageBytes);
+            : new DictionaryEncoder(type, pageBytes, category);
   }
 
   private static ValuesWriter levels(int highest, int pageBytes) {
@@ -108,9 +109,9 @@ final class LeafWriter {
     return part == null ? 0 : part.getBufferedSize();
   }
 
-  /** Of the pages that have ended. */
+  /** Of the pages that have ended, and of a category's dictionary. */
   long packedBytes() {
-    return chunk.packedBytes();
+    return chunk.packedBytes() + (dictionary == null ? 0 : dictionary.unboundedBytes());
   }
 
   /** The open page's first row within the group. */
@@ -152,7 +153,7 @@ final class LeafWriter {
     if (rows > firstRow) {
       endPage(rows);
     }
-    if (dictionary != null && dictionary.usedEntries() > 0) {
+    if (dictionary != null && dictionary.isUsed()) {
       chunk.addDictionary(dictionary.usedBytes(), dictionary.usedEntries());
     }
     return chunk.writeTo(out, offset).setStatistics(bounds.stored().setNull_count(missingInChunk));

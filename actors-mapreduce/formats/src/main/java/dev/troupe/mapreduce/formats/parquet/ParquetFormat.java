@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.formats.parquet;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.formats.metadata.DeclaredColumns;
+import dev.troupe.mapreduce.formats.metadata.GatheredNotes;
+import dev.troupe.mapreduce.formats.metadata.KeptNotes;
 import dev.troupe.mapreduce.formats.metadata.Meaning;
 import dev.troupe.mapreduce.formats.metadata.RangeIndex;
 import dev.troupe.mapreduce.task.Split;
@@ -21,6 +23,7 @@ import dev.troupe.mapreduce.task.table.RandomInput.Range;
 import dev.troupe.mapreduce.task.table.RowWriter;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.mapreduce.task.table.TypeNotes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -114,6 +117,11 @@ public final class ParquetFormat implements BinaryFormat {
   }
 
   @Override
+  public TypeNotes typeNotes(String table, boolean forNewRows) {
+    return new GatheredNotes(table, forNewRows);
+  }
+
+  @Override
   public RowWriter writer(
       JobSpec job, List<Column> columns, List<Column> declared, OutputStream out)
       throws IOException {
@@ -133,7 +141,14 @@ public final class ParquetFormat implements BinaryFormat {
     if (delta) {
       writer.boundAllTypes();
     }
-    return writer;
+    KeptNotes kept = KeptNotes.of(parameters).orElse(null);
+    if (kept == null) {
+      return writer;
+    }
+    kept.notes(writer.storedColumns(), TableParameters.writesNanos(parameters))
+        .forEach(writer::note);
+    writer.categoriesIn(kept::hasCategory);
+    return kept.checking(columns, writer);
   }
 
   /** A writer as a job has it by default. */

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.formats.parquet;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.formats.metadata.Meaning;
 import dev.troupe.mapreduce.formats.metadata.TextTimes;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
@@ -12,6 +13,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.parquet.bytes.BytesUtils;
 import org.apache.parquet.format.ColumnChunk;
@@ -52,6 +54,7 @@ final class ParquetWriter implements RowWriter {
   private int rows;
   private int nextPageCheck;
   private boolean allBounds;
+  private Predicate<String> hasCategory = column -> false;
 
   /** Stays true after a row that has failed. */
   private boolean withinRow;
@@ -86,6 +89,13 @@ final class ParquetWriter implements RowWriter {
     out.write(Footer.MARK.getBytes(UTF_8));
   }
 
+  /** As a reader sees them who knows no notes. */
+  List<Column> storedColumns() {
+    return schema.children().stream()
+        .map(node -> Assembly.describe(node, Meaning.AS_STORED))
+        .toList();
+  }
+
   void note(String key, String text) {
     footer.addToKey_value_metadata(new KeyValue(key).setValue(text));
   }
@@ -95,6 +105,11 @@ final class ParquetWriter implements RowWriter {
    */
   void boundAllTypes() {
     allBounds = true;
+  }
+
+  /** Tells the columns whose leaves always get a dictionary. */
+  void categoriesIn(Predicate<String> columnNames) {
+    hasCategory = columnNames;
   }
 
   @Override
@@ -157,7 +172,11 @@ final class ParquetWriter implements RowWriter {
     if (node.isLeaf()) {
       leaves[node.index()] =
           new LeafWriter(
-              node, new ChunkWriter(path, node.element().type, codec), pageBytes, allBounds);
+              node,
+              new ChunkWriter(path, node.element().type, codec),
+              pageBytes,
+              allBounds,
+              hasCategory.test(path.get(0)));
     }
     node.children().forEach(child -> beginLeaves(child, path));
   }
