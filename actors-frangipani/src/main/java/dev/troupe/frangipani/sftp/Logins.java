@@ -147,8 +147,19 @@ final class Logins implements SessionListener {
   public void sessionEvent(Session session, Event event) {
     closeIfRevoked(session);
     if (event == Event.Authenticated) {
-      session.getAttribute(PLACE).hold(user(session), 1).ifPresent(why -> disconnect(session, why));
+      session.getAttribute(PLACE).hold(user(session), 1).ifPresent(why -> refuse(session, why));
     }
+  }
+
+  /**
+   * SSHD tells of a login between encrypting its answer and sending it. A packet of this thread
+   * would overtake that answer, and the client could decrypt neither.
+   */
+  private static void refuse(Session session, String why) {
+    session
+        .getFactoryManager()
+        .getScheduledExecutorService()
+        .execute(() -> disconnect(session, why));
   }
 
   private static void disconnect(Session session, String why) {

@@ -16,8 +16,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.config.keys.KeyUtils;
+import org.apache.sshd.common.session.Session;
+import org.apache.sshd.common.session.SessionListener;
 import org.apache.sshd.scp.client.ScpClient;
 import org.apache.sshd.scp.client.ScpClientCreator;
 import org.apache.sshd.sftp.client.SftpClient;
@@ -137,6 +140,26 @@ class SftpUsersTest {
     grant(Right.parse("gfs", true));
     Await.until("the session ends", session::isClosed);
     assertThatThrownBy(() -> port.login(key)).hasMessageContaining("No more authentication");
+  }
+
+  @Test
+  void aUserBeyondHerShareIsToldSo() throws Exception {
+    try (TestPort small = new TestPort(folder, Map.of("max-sessions", 3), () -> files)) {
+      small.users.update(List.of(User.of("anybody", "secret", HOME)));
+      CompletableFuture<String> reason = new CompletableFuture<>();
+      small.client.addSessionListener(
+          new SessionListener() {
+            @Override
+            public void sessionDisconnect(
+                Session session, int code, String text, String language, boolean initiator) {
+              reason.complete(text);
+            }
+          });
+      for (int i = 0; i < 3; i++) {
+        small.login("secret");
+      }
+      assertThat(Await.await(reason)).contains("the share of anybody is 2 of the 3 connections");
+    }
   }
 
   @Test
