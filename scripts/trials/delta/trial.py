@@ -3,7 +3,7 @@ import datetime as dt, decimal, functools, glob, json, os, sys, tempfile, thread
 from concurrent.futures import ThreadPoolExecutor
 import polars, pyarrow as pa
 from deltalake import DeltaTable, write_deltalake
-import changed, filters, limits, month, noted, others, peers, public, upkeep, year
+import changed, filters, limits, month, noted, others, peers, public, strain, upkeep, year
 from peers import Spark, convert, opened, put, refused, rows, rows_of_job, same, storage, troupe, write
 
 TOWNS = ['Köln', 'a b+c', '50%/x=y:z', None]
@@ -191,7 +191,9 @@ def seconds(work):
 
 PARTS = {'deltalake': deltalake, 'spark': spark, 'ours': ours, 'race': race, 'open': open_,
          'changed': changed.run, 'filters': filters.run, 'month': month.run, 'others': others.run, 'noted': noted.run,
-         'upkeep': upkeep.run, 'year': year.run, 'limits': limits.at_limits, 'large': limits.large, 'full': limits.full_disk, 'rights': upkeep.rights}
+         'upkeep': upkeep.run, 'year': year.run, 'limits': limits.at_limits, 'large': limits.large, 'full': limits.full_disk,
+         'killed': strain.killed, 'no-room': strain.full_disk, 'files': strain.most_files, 'keys': strain.most_keys,
+         'rights': upkeep.rights}
 chosen = sys.argv[1:] or list(PARTS)
 for folder in filter(os.path.isdir, set(chosen) - set(PARTS)):
     PARTS[folder] = functools.partial(public.run, os.path.abspath(folder))
