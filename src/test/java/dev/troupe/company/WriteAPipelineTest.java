@@ -109,6 +109,25 @@ class WriteAPipelineTest {
     assertThat(Cli.execute(with(run, at("best"))).expect(1).err()).contains("there already");
   }
 
+  @Test
+  void aPlainJobWithoutAnOutputPrintsItsFirstLines() throws IOException {
+    Files.writeString(folder.resolve("words"), "a b a\n");
+    Files.writeString(
+        folder.resolve("Count.java"),
+        """
+        import dev.troupe.mapreduce.api.*;
+        public class Count implements Job {
+          public void define(JobBuilder job) { new dev.troupe.mapreduce.jobs.WordCount().define(job); }
+        }
+        """);
+    String[] run = {"mr", "run", "--local", "-Djob.reducers=1", at("Count.java"), at("words")};
+
+    assertThat(Cli.execute(run).expect(0).out()).isEqualTo("a\t2\nb\t1\n");
+    String twice =
+        Cli.execute(with(with(with(run, at("words")), "--head=1"), "--json")).expect(0).out();
+    assertThat(twice).containsIgnoringWhitespaces("\"lines\": [\"a\\t4\"]");
+  }
+
   private static String[] with(String[] words, String more) {
     return Stream.concat(Stream.of(words), Stream.of(more)).toArray(String[]::new);
   }
