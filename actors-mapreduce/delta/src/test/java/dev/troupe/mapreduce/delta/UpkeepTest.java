@@ -348,6 +348,19 @@ class UpkeepTest {
   }
 
   @Test
+  void oneCompactionMergesAPartitionThatLiesInSeveralFolders() {
+    create("");
+    entry(
+        1,
+        file("p/app=a/1.parquet", 1),
+        file("q/app=b/2.parquet", 2),
+        file("r/app=a/3.parquet", 3),
+        file("s/app=b/4.parquet", 4));
+
+    assertThat(run(compact().orElseThrow())).isEqualTo(new Result(0, 0, 4, 2));
+  }
+
+  @Test
   void aCompactionKeepsTheKeysOfAPlainTable() {
     TableWrite write =
         new TableWrite(

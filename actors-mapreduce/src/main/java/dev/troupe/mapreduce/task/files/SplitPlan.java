@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.Packing;
 import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +45,12 @@ public final class SplitPlan {
   private static final long MOST_SHARED_BYTES = 256 << 20;
   private static final int MOST_SHARED_FILES = 4_000;
 
+  /**
+   * A table's upkeep gives a task so many small files whatever their folders, since writers spread
+   * one partition over folders with other escapes, or with random names.
+   */
+  private static final int LEAST_REWRITTEN = 256;
+
   /** So few small files get a task each. */
   private static final int FEW = 16;
 
@@ -75,10 +82,12 @@ public final class SplitPlan {
     splitBytes =
         job.splitBytes() > 0 ? job.splitBytes() : fillingSlots(files, byFolder ? 1 : slots);
     long small = files.stream().filter(this::isSmall).count();
+    int least =
+        byFolder && job.parameters().containsKey(LoggedInput.ONLY_FILES) ? LEAST_REWRITTEN : 1;
     filesPerTask =
         mayShare && small > FEW
-            ? (int) Math.min(MOST_SHARED_FILES, (small + slots - 1) / slots)
-            : 1;
+            ? (int) Math.min(MOST_SHARED_FILES, Math.max(least, (small + slots - 1) / slots))
+            : least;
   }
 
   /**

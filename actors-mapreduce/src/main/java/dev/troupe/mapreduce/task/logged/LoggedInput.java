@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.input.InputKinds;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,18 +80,20 @@ public record LoggedInput(
         : source
             .listing(List.of(list))
             .thenCompose(found -> source.read(found.files().get(0)))
-            .thenApply(bytes -> only(Set.of(new String(bytes, UTF_8).split("\0", -1))));
+            .thenApply(bytes -> only(List.of(new String(bytes, UTF_8).split("\0", -1))));
   }
 
-  private LoggedInput only(Set<String> paths) {
-    List<FileTree.Entry> files =
-        listing.files().stream().filter(file -> paths.contains(file.path())).toList();
+  /** In the order of the paths, which has the files of one partition together. */
+  private LoggedInput only(List<String> paths) {
+    Map<String, FileTree.Entry> all = new HashMap<>();
+    listing.files().forEach(file -> all.put(file.path(), file));
+    List<FileTree.Entry> files = paths.stream().filter(all::containsKey).map(all::get).toList();
     if (files.size() < paths.size()) {
       throw new InvalidJobException(
           "another writer has replaced files of the table; run the command again");
     }
     SortedMap<String, LoggedFile> own = new TreeMap<>(logged);
-    own.keySet().retainAll(paths);
+    own.keySet().retainAll(Set.copyOf(paths));
     return new LoggedInput(listing.withFiles(files), own, tables);
   }
 
