@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** A node of the application. It takes commands from its standard input. */
 public final class BoxOffice {
   private static final String USAGE =
-      "book CUSTOMER SEAT... | hold CUSTOMER SEAT SECONDS | holder SEAT | seat SEAT | account CUSTOMER";
+      "book CUSTOMER SEAT... | hold CUSTOMER SEAT SECONDS | holder SEAT | seat SEAT | account CUSTOMER | quit";
 
   private BoxOffice() {}
 
@@ -23,6 +23,10 @@ public final class BoxOffice {
     Scanner lines = new Scanner(System.in, StandardCharsets.UTF_8);
     while (lines.hasNextLine()) {
       List<String> words = List.of(lines.nextLine().strip().split("\\s+"));
+      if (words.equals(List.of("quit"))) {
+        system.terminate();
+        return;
+      }
       System.out.println(answer(bookings, sales, words));
     }
   }
