@@ -2,6 +2,7 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.company.guides.GuidePage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every Java snippet of every Markdown file is cut from one source file that a build compiles: an
- * example's, or one in src/test/released/snippets.txt, which later releases must still run.
+ * example's, or one in src/test/released/snippets.txt, which later releases must still run. The
+ * whole files of a guide are exempt, because its own test compiles and runs them.
  *
  * <p>White space and comments are not compared. A snippet may leave code out at an empty line, or
  * at a line of three dots.
@@ -45,6 +47,8 @@ class SnippetsTest {
       String name = ProjectFiles.ROOT.relativize(file).toString().replace('\\', '/');
       if (EXAMPLE.matcher(name).matches() || (name.endsWith(".java") && listed.contains(name))) {
         sources.add(code(Files.readString(file)));
+      } else if (name.startsWith("docs/guides/") && name.endsWith(".md")) {
+        pages.put(name, new GuidePage(Files.readString(file)).withoutFiles());
       } else if (name.endsWith(".md")) {
         pages.put(name, Files.readString(file));
       }

@@ -1,0 +1,158 @@
+package dev.troupe.company.guides;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.troupe.app.ops.NodeLauncher;
+import dev.troupe.company.Cli;
+import dev.troupe.company.QuickStart;
+import dev.troupe.company.guides.GuidePage.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The shell into which a reader pastes a guide, with a home and a working folder of its own. */
+final class Terminal {
+  /** For all commands of a guide together. */
+  private static final Duration LIMIT = Cli.LIMIT.multipliedBy(2);
+
+  private static final Pattern NOTHING = Pattern.compile("(?!)");
+
+  private final Path folder;
+  private final ProcessBuilder shell = new ProcessBuilder();
+  private final List<String> wrapper = new ArrayList<>();
+  private String prelude = "";
+
+  Terminal(Path folder) throws IOException {
+    this.folder = folder;
+    shell.directory(Files.createDirectory(start()).toFile());
+    Map<String, String> environment = shell.environment();
+    environment.put("HOME", Files.createDirectory(home()).toString());
+    environment.put("XDG_CONFIG_HOME", home().resolve(".config").toString());
+    environment.put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
+  }
+
+  /** Skips the test if something that it needs is missing; on CI it fails instead. */
+  static void needs(boolean isThere, String what) {
+    assertThat(isThere || !"true".equals(System.getenv("CI"))).as("needs " + what).isTrue();
+    assumeTrue(isThere, "needs " + what);
+  }
+
+  static boolean succeeds(String command) {
+    return Cli.start(new ProcessBuilder("sh", "-c", command)).await().status() == 0;
+  }
+
+  /** The folder in which the reader begins. */
+  Path start() {
+    return folder.resolve("start");
+  }
+
+  Path home() {
+    return folder.resolve("home");
+  }
+
+  /** Writes a {@code troupe} into the first folder, whose {@code up} takes these ports. */
+  Path installTroupe(int basePort) throws IOException {
+    String ofNodes =
+        String.join(
+            " ",
+            NodeLauncher.DEFAULT_JAVA_OPTIONS,
+            "-XX:TieredStopAtLevel=1",
+            "-Dtest.sftp.rsa-bits=1024", // the first backup has the nodes draw their keys
+            String.join(" ", QuickStart.noWarmJvms()),
+            QuickStart.nativeLibrary());
+    List<String> java = QuickStart.java("-Dtroupe.classes=" + QuickStart.archive());
+    String script =
+        """
+        #!/bin/sh
+        options=
+        case $1 in
+          node) options='%1$s' ;;
+          up) set -- "$@" --base-port %2$s '--java-options=%1$s' ;;
+        esac
+        exec '%3$s' $options %4$s "$@"
+        """
+            .formatted(ofNodes, basePort, java.get(0), quoted(java.stream().skip(1)));
+    Path troupe = Files.writeString(start().resolve("troupe"), script);
+    assertThat(troupe.toFile().setExecutable(true)).isTrue();
+    return troupe;
+  }
+
+  private static String quoted(Stream<String> words) {
+    return words.map(word -> "'" + word + "'").collect(joining(" "));
+  }
+
+  void export(String name, Object value) {
+    shell.environment().put(name, value.toString());
+  }
+
+  /** Runs the shell under another command, and these lines before the page's. */
+  void prepare(List<String> under, String lines) {
+    wrapper.addAll(under);
+    prelude = lines;
+  }
+
+  /** Fails unless every command succeeds, and prints what the page shows. */
+  void paste(GuidePage page) throws IOException {
+    paste(page, NOTHING);
+  }
+
+  /** The same for output of which some parts differ from run to run. */
+  void paste(GuidePage page, Pattern varying) throws IOException {
+    List<Step> steps = page.steps();
+    assertThat(steps).anyMatch(step -> step.shown().isPresent());
+    Cli.Outcome ended = run(steps);
+
+    List<String> outputs = new ArrayList<>();
+    for (int i = 0; i < steps.size() && Files.exists(outputOf(i)); i++) {
+      outputs.add(Files.readString(outputOf(i)));
+      System.out.print("--- step " + i + ": " + firstLine(steps.get(i)) + "\n" + outputs.get(i));
+    }
+    System.out.print(ended.err());
+    assertThat(ended.status())
+        .as("exit status (124: out of time) after the outputs %s%n%s", outputs, ended.err())
+        .isZero();
+    assertThat(outputs).hasSameSizeAs(steps);
+    for (int i = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      assertThat(step.fits(outputs.get(i), varying))
+          .withFailMessage(
+              "%s%nprints%n%s%nbut the page shows%n%s",
+              step.commands(), outputs.get(i), step.shown().orElse(""))
+          .isTrue();
+    }
+  }
+
+  private Cli.Outcome run(List<Step> steps) throws IOException {
+    StringBuilder script = new StringBuilder("set -euo pipefail\nexec < /dev/null\n" + prelude);
+    script.append("trap 'kill -KILL $(jobs -p) 2> /dev/null || true' EXIT\n");
+    for (int i = 0; i < steps.size(); i++) {
+      script.append("echo \"step %s begins after $SECONDS s\" >&2\n".formatted(i));
+      script.append("{\n%s} > '%s'\n".formatted(steps.get(i).commands(), outputOf(i)));
+    }
+    // Unlike the limit of Cli, timeout ends the shell's children too.
+    String seconds = Long.toString(LIMIT.toSeconds());
+    List<String> command = new ArrayList<>(List.of("timeout", "--kill-after=5", seconds));
+    command.addAll(wrapper);
+    command.add("bash");
+    command.add(Files.writeString(folder.resolve("pasted.sh"), script).toString());
+    Cli.Running running = Cli.start(shell.command(command));
+    running.process().onExit().join();
+    return running.await();
+  }
+
+  private Path outputOf(int step) {
+    return folder.resolve(step + ".out");
+  }
+
+  private static String firstLine(Step step) {
+    return step.commands().lines().findFirst().orElseThrow();
+  }
+}
