@@ -27,6 +27,9 @@
     <module>foundation/net</module>
     <module>foundation/net/sim</module>
     <module>actors-raft</module>
+    <module>actors-raft/store/lua</module>
+    <module>actors-raft/store</module>
+    <module>actors-raft/store/redis</module>
     <module>actors-raft/sim</module>
     <module>actors-raft-journal</module>
     <module>actors-raft-journal/sim</module>
@@ -58,6 +61,7 @@
     <module>actors-vmft</module>
     <module>actors-vmft/sim</module>
     <module>cluster-app</module>
+    <module>packaging/raft</module>
     <module>packaging/bom</module>
     <module>packaging/distribution</module>
     <module>benchmarks</module>
@@ -240,6 +244,26 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>actors-net-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-raft-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-raft-store-lua</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-raft-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-raft-store-redis</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -904,6 +928,19 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${jar-plugin.version}</version>
+          <executions>
+            <!-- Each POM sets module.name, its jar's name on Java's module path. -->
+            <execution>
+              <id>default-jar</id>
+              <configuration>
+                <archive>
+                  <manifestEntries>
+                    <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+                  </manifestEntries>
+                </archive>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>

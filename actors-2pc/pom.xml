@@ -12,6 +12,10 @@
   <artifactId>actors-2pc</artifactId>
   <description>Two-phase commit and strict two-phase locking for Pekko applications</description>
 
+  <properties>
+    <module.name>dev.troupe.tx</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
@@ -34,7 +38,7 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft</artifactId>
+      <artifactId>actors-raft-core</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-aurora</artifactId>
   <description>Aurora: SQLite on a replicated log, with read replicas</description>
 
+  <properties>
+    <module.name>dev.troupe.aurora</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-cluster</artifactId>
   <description>What a system needs on a member of a Pekko cluster: network, directory, masters</description>
 
+  <properties>
+    <module.name>dev.troupe.cluster</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

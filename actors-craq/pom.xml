@@ -12,6 +12,10 @@
   <artifactId>actors-craq</artifactId>
   <description>Chain replication and CRAQ: a memcached that does not forget</description>
 
+  <properties>
+    <module.name>dev.troupe.craq</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

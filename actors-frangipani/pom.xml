@@ -12,6 +12,10 @@
   <artifactId>actors-frangipani</artifactId>
   <description>Frangipani: a shared file system on Petal, with a java.nio.file provider</description>
 
+  <properties>
+    <module.name>dev.troupe.frangipani</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-gfs</artifactId>
   <description>The Google File System, built on typed actors</description>
 
+  <properties>
+    <module.name>dev.troupe.gfs</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

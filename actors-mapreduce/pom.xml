@@ -12,6 +12,10 @@
   <artifactId>actors-mapreduce</artifactId>
   <description>MapReduce over GFS, built on typed actors</description>
 
+  <properties>
+    <module.name>dev.troupe.mapreduce</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,10 +12,14 @@
   <artifactId>actors-raft-journal</artifactId>
   <description>A Pekko Persistence journal, one active actor and a lease, on a Raft group</description>
 
+  <properties>
+    <module.name>dev.troupe.replicated</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft</artifactId>
+      <artifactId>actors-raft-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>

@@ -9,8 +9,12 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
-  <artifactId>actors-raft</artifactId>
-  <description>Consensus, and the replicated key-value store that stands on it</description>
+  <artifactId>actors-raft-core</artifactId>
+  <description>Raft and its typed API</description>
+
+  <properties>
+    <module.name>dev.troupe.raft</module.name>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -52,22 +56,8 @@
       <artifactId>netty-transport-native-epoll</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.luaj</groupId>
-      <artifactId>luaj-jse</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
@@ -88,7 +78,7 @@
 
   <build>
     <plugins>
-      <!-- actors-raft-sim uses the helpers of these tests, and its hunt for mutants runs them. -->
+      <!-- The simulation and the store's port use the helpers of these tests, and the hunt for mutants runs them. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -12,6 +12,10 @@
   <artifactId>actors-shards</artifactId>
   <description>The key-value store over several Raft groups, with transactions across them</description>
 
+  <properties>
+    <module.name>dev.troupe.shards</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
@@ -24,7 +28,15 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft</artifactId>
+      <artifactId>actors-raft-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-store-redis</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>

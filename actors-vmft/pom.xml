@@ -12,6 +12,10 @@
   <artifactId>actors-vmft</artifactId>
   <description>VMware FT: a WebAssembly server that survives its machine</description>
 
+  <properties>
+    <module.name>dev.troupe.vmft</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

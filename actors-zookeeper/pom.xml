@@ -12,6 +12,10 @@
   <artifactId>actors-zookeeper</artifactId>
   <description>ZooKeeper's protocol served from Raft, and its recipes as typed actors</description>
 
+  <properties>
+    <module.name>dev.troupe.zookeeper</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
@@ -32,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft</artifactId>
+      <artifactId>actors-raft-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.pcollections</groupId>

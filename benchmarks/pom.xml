@@ -12,6 +12,10 @@
   <artifactId>benchmarks</artifactId>
   <description>Troupe measured beside its peers</description>
 
+  <properties>
+    <module.name>dev.troupe.bench</module.name>
+  </properties>
+
   <dependencies>
     <!-- The clients of its command line, which measure GFS and MapReduce. They need no library but those below,
          and what else a node needs would be in the way of the peers. -->
@@ -64,7 +68,11 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft</artifactId>
+      <artifactId>actors-raft-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-store</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>cluster-app</artifactId>
   <description>The runnable node and its command line</description>
 
+  <properties>
+    <module.name>dev.troupe.app</module.name>
+  </properties>
+
   <dependencies>
     <!-- First on the class path. Its class files are too old for the class archive, so each command
          opens all jars that stand before it. -->
@@ -67,7 +71,15 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft</artifactId>
+      <artifactId>actors-raft-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-store-redis</artifactId>
     </dependency>
     <!-- What `sim` runs. -->
     <dependency>

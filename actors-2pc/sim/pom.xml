@@ -12,6 +12,10 @@
   <artifactId>actors-2pc-sim</artifactId>
   <description>Transactions and moving shards simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.tx.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

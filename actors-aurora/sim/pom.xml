@@ -12,6 +12,10 @@
   <artifactId>actors-aurora-sim</artifactId>
   <description>Aurora's volume simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.aurora.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

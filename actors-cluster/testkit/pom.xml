@@ -12,6 +12,10 @@
   <artifactId>actors-cluster-testkit</artifactId>
   <description>Several real nodes with Troupe's systems in one JVM, as a JUnit extension</description>
 
+  <properties>
+    <module.name>dev.troupe.cluster.testkit</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

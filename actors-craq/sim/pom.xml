@@ -12,6 +12,10 @@
   <artifactId>actors-craq-sim</artifactId>
   <description>Chain replication simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.craq.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-frangipani-cluster</artifactId>
   <description>Frangipani on the members of a Pekko cluster</description>
 
+  <properties>
+    <module.name>dev.troupe.frangipani.cluster</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

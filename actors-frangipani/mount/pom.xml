@@ -12,6 +12,10 @@
   <artifactId>actors-frangipani-mount</artifactId>
   <description>Frangipani as a folder of Linux, through FUSE</description>
 
+  <properties>
+    <module.name>dev.troupe.frangipani.mount</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-frangipani-sim</artifactId>
   <description>Workstations, lock server and Petal simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.frangipani.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

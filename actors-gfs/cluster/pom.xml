@@ -12,6 +12,10 @@
   <artifactId>actors-gfs-cluster</artifactId>
   <description>The Google File System on the members of a Pekko cluster</description>
 
+  <properties>
+    <module.name>dev.troupe.gfs.cluster</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-gfs-s3</artifactId>
   <description>The S3 protocol for the Google File System</description>
 
+  <properties>
+    <module.name>dev.troupe.gfs.s3</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

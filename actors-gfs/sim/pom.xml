@@ -12,6 +12,10 @@
   <artifactId>actors-gfs-sim</artifactId>
   <description>The Google File System simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.gfs.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

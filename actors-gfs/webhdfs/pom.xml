@@ -13,6 +13,7 @@
   <description>Hadoop's WebHDFS protocol for the Google File System</description>
 
   <properties>
+    <module.name>dev.troupe.gfs.webhdfs</module.name>
     <!-- Hadoop ships its contract tests compiled. They call an AbstractAssert.describedAs whose return
          type AssertJ has changed since, and would fail with NoSuchMethodError. -->
     <assertj.version>${hadoop-assertj.version}</assertj.version>

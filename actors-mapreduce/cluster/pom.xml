@@ -12,6 +12,10 @@
   <artifactId>actors-mapreduce-cluster</artifactId>
   <description>MapReduce on the members of a Pekko cluster</description>
 
+  <properties>
+    <module.name>dev.troupe.mapreduce.cluster</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-mapreduce-delta</artifactId>
   <description>Delta Lake for MapReduce's tables</description>
 
+  <properties>
+    <module.name>dev.troupe.mapreduce.delta</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

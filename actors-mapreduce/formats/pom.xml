@@ -12,6 +12,10 @@
   <artifactId>actors-mapreduce-formats</artifactId>
   <description>Parquet and Avro for MapReduce's tables</description>
 
+  <properties>
+    <module.name>dev.troupe.mapreduce.formats</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

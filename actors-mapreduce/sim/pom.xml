@@ -12,6 +12,10 @@
   <artifactId>actors-mapreduce-sim</artifactId>
   <description>MapReduce jobs simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.mapreduce.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

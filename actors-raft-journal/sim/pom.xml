@@ -12,6 +12,10 @@
   <artifactId>actors-raft-journal-sim</artifactId>
   <description>Replicated journal, singleton and lease simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.replicated.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,10 +12,14 @@
   <artifactId>actors-raft-sim</artifactId>
   <description>Raft groups simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.raft.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft</artifactId>
+      <artifactId>actors-raft-core</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
@@ -28,9 +32,29 @@
     <!-- The tests of the rules: their helpers, and the hunt for mutants runs them. -->
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft</artifactId>
+      <artifactId>actors-raft-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-store-lua</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-store-redis</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- The labs replicate the store, and some mutants are in it. -->
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-store-redis</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

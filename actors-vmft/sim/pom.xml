@@ -12,6 +12,10 @@
   <artifactId>actors-vmft-sim</artifactId>
   <description>Primary and backup simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.vmft.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-zookeeper-sim</artifactId>
   <description>ZooKeeper's members and clients simulated from a seed, and judged</description>
 
+  <properties>
+    <module.name>dev.troupe.zookeeper.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-journal</artifactId>
   <description>Events to disk: a durable Pekko Persistence journal and snapshot store</description>
 
+  <properties>
+    <module.name>dev.troupe.journal</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.pekko</groupId>

@@ -12,6 +12,10 @@
   <artifactId>actors-kryo</artifactId>
   <description>Messages to bytes: Kryo as a Pekko serializer, registered classes only</description>
 
+  <properties>
+    <module.name>dev.troupe.kryo</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.pekko</groupId>

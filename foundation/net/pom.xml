@@ -12,6 +12,10 @@
   <artifactId>actors-net</artifactId>
   <description>Messages between processes over TCP connections of their own, large ones too</description>
 
+  <properties>
+    <module.name>dev.troupe.net</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

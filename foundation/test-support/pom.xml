@@ -13,6 +13,7 @@
   <description>What Troupe's own tests share: waits, the time factor and shared clusters. Not a library.</description>
 
   <properties>
+    <module.name>dev.troupe.testing</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

@@ -12,6 +12,10 @@
   <artifactId>actors-testkit</artifactId>
   <description>Many nodes in one JVM, real or simulated from a seed</description>
 
+  <properties>
+    <module.name>dev.troupe.testkit</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

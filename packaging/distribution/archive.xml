@@ -79,6 +79,8 @@
         <include>src/test/README.md</include>
         <include>*/src/main/resources/*.conf</include>
         <include>*/*/src/main/resources/*.conf</include>
+        <include>actors-raft/store/README.md</include>
+        <include>actors-raft/store/redis/src/main/resources/*.conf</include>
         <include>examples/*/pom.xml</include>
         <include>examples/*/src/**</include>
         <!-- What the pages link to; PageLinksTest names a file that is missing here. -->
@@ -121,7 +123,7 @@
         <include>actors-raft/src/test/java/dev/troupe/raft/example/Listen.java</include>
         <include>actors-raft/src/test/java/dev/troupe/raft/example/OrderCall.java</include>
         <include>actors-raft/src/test/java/dev/troupe/raft/example/OrdersMachine.java</include>
-        <include>actors-raft/src/test/java/dev/troupe/raft/example/Snippets.java</include>
+        <include>actors-raft/store/redis/src/test/java/dev/troupe/raft/example/ServeRedis.java</include>
         <include>actors-shards/src/test/java/dev/troupe/shards/example/WithoutClusterTest.java</include>
         <include>actors-zookeeper/src/test/java/dev/troupe/zookeeper/example/WithoutClusterTest.java</include>
         <include>actors-zookeeper/src/test/java/dev/troupe/zookeeper/recipe/RecipesTest.java</include>

@@ -13,6 +13,7 @@
   <description>The archive and the Debian package: docs/start/install.md</description>
 
   <properties>
+    <module.name>dev.troupe.distribution</module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Debian's name of the processor, for the package and the slim archive. -->

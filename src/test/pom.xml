@@ -13,6 +13,7 @@
   <description>Tests of the whole company: floors, real processes, real clients</description>
 
   <properties>
+    <module.name>dev.troupe.company</module.name>
     <test.limit-seconds>2400</test.limit-seconds>
     <!-- JVMs for a next job rehearse for seconds, and most tests have no next job. -->
     <test.keep-warm>false</test.keep-warm>

@@ -12,6 +12,10 @@
   <artifactId>actors-net-sim</artifactId>
   <description>The network and the clocks of actors-net on simulated nodes</description>
 
+  <properties>
+    <module.name>dev.troupe.net.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -34,9 +34,14 @@ class UncheckedFilesTest {
 
   /** {@code file} is relative to one of the module's folders of sources. */
   private record Entry(String artifact, String file) {
+    /** A file keeps its exemption in the modules that were split from its own. */
+    private String originalArtifact() {
+      return artifact.replaceFirst("^actors-raft-(core|store.*)", "actors-raft");
+    }
+
     String checksum() {
       CRC32 crc = new CRC32();
-      crc.update((artifact + " " + originalFile()).getBytes(UTF_8));
+      crc.update((originalArtifact() + " " + originalFile()).getBytes(UTF_8));
       return HexFormat.of().toHexDigits((int) crc.getValue());
     }
 

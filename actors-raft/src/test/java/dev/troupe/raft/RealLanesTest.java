@@ -4,8 +4,6 @@ import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.raft.kv.KvStateMachine;
-import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.testing.Await;
 import dev.troupe.testkit.real.RealCluster;
 import java.nio.file.Path;
@@ -60,8 +58,7 @@ class RealLanesTest {
     Map<String, String> members =
         NODES.stream().collect(Collectors.toMap(node -> node, this::address));
     for (String node : NODES) {
-      raft(node)
-          .start(new GroupSpec(GROUP, node, members, () -> new KvStateMachine(new KvUsage())));
+      raft(node).start(new GroupSpec(GROUP, node, members, AppendMachine::new));
     }
     NODES.forEach(node -> assertThat(commit(node, LIMIT)).succeedsWithin(LIMIT));
   }

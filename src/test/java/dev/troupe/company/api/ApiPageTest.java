@@ -50,11 +50,12 @@ class ApiPageTest {
 
   @Test
   void aPublicTypeIsReleasedOrListedOrMarked() throws IOException {
-    Map<String, List<ApiType>> released = LastRelease.read();
+    List<String> released =
+        topLevelNames(LastRelease.read().values().stream().flatMap(List::stream).toList());
     List<String> others = new ArrayList<>();
     for (String artifact : built.keySet()) {
       List<String> types = new ArrayList<>(topLevelNames(built.get(artifact)));
-      types.removeAll(topLevelNames(released.getOrDefault(artifact, List.of())));
+      types.removeAll(released);
       names(TYPE, rows.get(artifact)).forEach(name -> types.remove(fullName(artifact, name)));
       others.addAll(types);
     }
@@ -66,11 +67,14 @@ class ApiPageTest {
   @Test
   void aReleasedTypeStaysInItsArtifactAndUnmarked() throws IOException {
     Map<String, List<ApiType>> released = LastRelease.read();
+    List<String> partsOfRaft = Library.partsOfRaft();
     List<String> lost = new ArrayList<>();
     released.forEach(
         (artifact, types) -> {
           List<String> names = new ArrayList<>(topLevelNames(types));
-          names.removeAll(topLevelNames(built.getOrDefault(artifact, List.of())));
+          for (String part : artifact.equals("actors-raft") ? partsOfRaft : List.of(artifact)) {
+            names.removeAll(topLevelNames(built.getOrDefault(part, List.of())));
+          }
           names.forEach(name -> lost.add(name + " of " + artifact));
         });
     assertThat(released).isNotEmpty();

@@ -29,6 +29,9 @@ final class LastRelease {
 
   static void write(Map<String, List<ApiType>> byArtifact) throws IOException {
     Files.createDirectories(FOLDER);
+    for (String earlier : read().keySet()) {
+      Files.delete(FOLDER.resolve(earlier + SUFFIX));
+    }
     for (var artifact : byArtifact.entrySet()) {
       Path file = FOLDER.resolve(artifact.getKey() + SUFFIX);
       Files.writeString(file, ApiType.text(artifact.getValue()));

@@ -11,10 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MutantHunt {
 
   static final MutantList MISTAKES =
-      new MutantList(
-          Path.of("src/test/resources/mutants.txt"),
-          Path.of("../src/main/java/dev/troupe/raft"),
-          MutantProbe.class);
+      new MutantList(Path.of("src/test/resources/mutants.txt"), Path.of(".."), MutantProbe.class);
 
   @Test
   void eachMistakeIsNoticed(@TempDir Path scratch) throws Exception {
