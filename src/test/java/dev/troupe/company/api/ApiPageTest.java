@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,13 +22,14 @@ class ApiPageTest {
 
   private static final String PAGE = "docs/reference/api.md";
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (`.*?`) \\| (.*) \\|$");
+  private static final Pattern TASK = Pattern.compile("(?m)^\\| ([A-Z].*?) \\| (.*) \\| \\[.*\\|$");
   private static final Pattern CODE = Pattern.compile("`(.*?)`");
   private static final Pattern TYPE = Pattern.compile("`((?:[a-z]+\\.)?[A-Z]\\w*)`");
   private static final String OVERVIEW =
       """
       <!-- ApiPageTest writes this file from %s. -->
       <body>
-      <h2>What to call</h2>
+      %s<h2>What to call</h2>
       <p>%s</p>
       <p>Every other public type of a release keeps working too, unless it is marked {@code InternalApi}.</p>
       </body>
@@ -36,12 +38,17 @@ class ApiPageTest {
   /** What the page says of each artifact. */
   private static final Map<String, String> rows = new TreeMap<>();
 
+  /** What the page says to start with for each task, in its order. */
+  private static final Map<String, String> tasks = new LinkedHashMap<>();
+
   private static Map<String, List<ApiType>> built;
 
   @BeforeAll
   static void read() throws Exception {
     built = ApiReader.thisBuild();
-    Matcher row = ROW.matcher(Files.readString(Library.ROOT.resolve(PAGE)));
+    String page = Files.readString(Library.ROOT.resolve(PAGE));
+    TASK.matcher(page).results().forEach(task -> tasks.put(task.group(1), task.group(2)));
+    Matcher row = ROW.matcher(page);
     while (row.find()) {
       names(CODE, row.group(1)).forEach(artifact -> rows.put(artifact, row.group(2)));
     }
@@ -82,7 +89,19 @@ class ApiPageTest {
   }
 
   @Test
-  void eachOverviewHasItsModulesRow() throws IOException {
+  void thePageStartsWithAFewDozenOfItsTypes() {
+    List<String> first = names(TYPE, String.join(" ", tasks.values()));
+    assertThat(first).as("the types under \"Start here\"").hasSizeBetween(1, 60);
+    for (String name : first) {
+      assertThat(rows.keySet())
+          .as("the modules whose row names " + name)
+          .filteredOn(artifact -> lists(artifact, name))
+          .hasSize(1);
+    }
+  }
+
+  @Test
+  void eachOverviewHasItsModulesTasksAndRow() throws IOException {
     for (Library library : Library.allIn(Library.ROOT)) {
       // The Javadoc plugin looks here by default.
       Path file = library.folder().resolve("src/main/javadoc/overview.html");
@@ -98,10 +117,31 @@ class ApiPageTest {
   }
 
   private static String overview(String artifact) {
+    StringBuilder own = new StringBuilder();
+    tasks.forEach(
+        (task, text) -> {
+          if (names(TYPE, text).stream().anyMatch(name -> lists(artifact, name))) {
+            own.append("<dt>%s</dt>\n<dd>%s</dd>\n".formatted(task, javadoc(artifact, text)));
+          }
+        });
+    String start = own.isEmpty() ? "" : "<h2>Start here</h2>\n<dl>\n" + own + "</dl>\n";
+    return OVERVIEW.formatted(PAGE, start, javadoc(artifact, rows.get(artifact)));
+  }
+
+  /** Only the artifact's own types become links: the others may be on a higher floor. */
+  private static String javadoc(String artifact, String text) {
     String linked =
-        TYPE.matcher(rows.get(artifact))
-            .replaceAll(name -> "{@link " + fullName(artifact, name.group(1)) + "}");
-    return OVERVIEW.formatted(PAGE, CODE.matcher(linked).replaceAll("{@code $1}"));
+        TYPE.matcher(text)
+            .replaceAll(
+                name ->
+                    lists(artifact, name.group(1))
+                        ? "{@link " + fullName(artifact, name.group(1)) + "}"
+                        : name.group());
+    return CODE.matcher(linked).replaceAll("{@code $1}");
+  }
+
+  private static boolean lists(String artifact, String name) {
+    return names(TYPE, rows.get(artifact)).contains(name);
   }
 
   /** Fails unless the name on the page means exactly one type that programs may call. */
