@@ -37,6 +37,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- Only GuardedMaster needs it; a module with a master names it in its own POM. -->
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>

@@ -9,7 +9,7 @@ import dev.troupe.craq.CraqMessage.Order;
 import dev.troupe.craq.CraqMessage.Recalled;
 import dev.troupe.craq.CraqMessage.Reconfigured;
 import dev.troupe.craq.CraqMessage.ToManager;
-import dev.troupe.net.MastersJournal;
+import dev.troupe.net.GuardedMaster;
 import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,12 +26,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.slf4j.Logger;
@@ -41,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * The configuration manager (CR §3.1's master), one of the cluster's masters. It alone changes a
  * chain, and it grants the leases under which members read. Reads and writes never pass it.
  */
-final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configuration> {
+final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
   static final String NAME = "craq-manager";
   private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
   private static final int SNAPSHOT_EVENTS = 200;
@@ -96,8 +94,6 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private final ActorContext<Input> context;
   private final TimerScheduler<Input> timers;
   private final Host host;
-  private final MastersJournal journal;
-  private final StashGuard<Input> stash;
   private final Predicate<String> isSuspected;
   private final IntSupplier expectedNodes;
   private final Map<Integer, Long> changedAt = new HashMap<>();
@@ -113,13 +109,14 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
       Predicate<String> isSuspected,
       IntSupplier expectedNodes) {
     super(
-        PersistenceId.ofUniqueId(NAME),
-        StashGuard.restart(Duration.ofMillis(200), Duration.ofSeconds(2)));
+        context,
+        new StashGuard<>(context, Input.class),
+        NAME,
+        Duration.ofMillis(200),
+        Duration.ofSeconds(2));
     this.context = context;
     this.timers = timers;
     this.host = host;
-    this.journal = MastersJournal.of(context.getSystem());
-    this.stash = new StashGuard<>(context, Input.class);
     this.isSuspected = isSuspected;
     this.expectedNodes = expectedNodes;
   }
@@ -138,10 +135,6 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
                     new Manager(context, timers, host, isSuspected, expectedNodes).guarded()));
   }
 
-  private Behavior<Input> guarded() {
-    return stash.around(this);
-  }
-
   @Override
   public Configuration emptyState() {
     return Configuration.NONE;
@@ -150,21 +143,6 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   @Override
   public EventHandler<Configuration, Event> eventHandler() {
     return Configuration::after;
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return StashGuard.CAPACITY;
-  }
-
-  @Override
-  public String journalPluginId() {
-    return journal.journalPluginId();
-  }
-
-  @Override
-  public String snapshotPluginId() {
-    return journal.snapshotPluginId();
   }
 
   @Override
@@ -214,21 +192,22 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
 
   @Override
   public CommandHandler<Input, Event, Configuration> commandHandler() {
-    return (configuration, input) -> {
-      stash.release(input);
-      nodes.at(host.now());
-      if (input instanceof Heartbeat beat) {
-        return onHeartbeat(configuration, beat);
-      }
-      if (input instanceof Order order) {
-        return onOrder(configuration, order);
-      }
-      if (input instanceof Recalled answer) {
-        check.onRecalled(configuration, answer);
-        return Effect().none();
-      }
-      return onTick(configuration);
-    };
+    return releasing(this::onInput);
+  }
+
+  private Effect<Event, Configuration> onInput(Configuration configuration, Input input) {
+    nodes.at(host.now());
+    if (input instanceof Heartbeat beat) {
+      return onHeartbeat(configuration, beat);
+    }
+    if (input instanceof Order order) {
+      return onOrder(configuration, order);
+    }
+    if (input instanceof Recalled answer) {
+      check.onRecalled(configuration, answer);
+      return Effect().none();
+    }
+    return onTick(configuration);
   }
 
   private Effect<Event, Configuration> onTick(Configuration configuration) {

@@ -1,6 +1,6 @@
 package dev.troupe.vmft;
 
-import dev.troupe.net.MastersJournal;
+import dev.troupe.net.GuardedMaster;
 import dev.troupe.net.StashGuard;
 import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.Guest.Phase;
@@ -24,13 +24,11 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.slf4j.Logger;
@@ -41,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * test-and-set is done (§2.3), and it chooses the nodes of new copies (§3.1). No input or output
  * passes it, so guests serve while it is away.
  */
-final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
+final class Arbiter extends GuardedMaster<Arbiter.Input, Event, Table> {
   static final String NAME = "vm-arbiter";
   private static final Logger LOG = LoggerFactory.getLogger(Arbiter.class);
   private static final int SNAPSHOT_EVENTS = 100;
@@ -55,8 +53,6 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
   private final ActorContext<Input> context;
   private final TimerScheduler<Input> timers;
   private final Host host;
-  private final MastersJournal journal;
-  private final StashGuard<Input> stash;
   private final Nodes nodes;
 
   private Arbiter(
@@ -65,13 +61,14 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
       Host host,
       Predicate<String> isSuspected) {
     super(
-        PersistenceId.ofUniqueId(NAME),
-        StashGuard.restart(Duration.ofMillis(100), Duration.ofSeconds(1)));
+        context,
+        new StashGuard<>(context, Input.class),
+        NAME,
+        Duration.ofMillis(100),
+        Duration.ofSeconds(1));
     this.context = context;
     this.timers = timers;
     this.host = host;
-    this.journal = MastersJournal.of(context.getSystem());
-    this.stash = new StashGuard<>(context, Input.class);
     this.nodes = new Nodes(host.settings(), isSuspected);
   }
 
@@ -83,10 +80,6 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
                 timers -> new Arbiter(context, timers, host, isSuspected).guarded()));
   }
 
-  private Behavior<Input> guarded() {
-    return stash.around(this);
-  }
-
   @Override
   public Table emptyState() {
     return Table.EMPTY;
@@ -95,21 +88,6 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
   @Override
   public EventHandler<Table, Event> eventHandler() {
     return Table::after;
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return StashGuard.CAPACITY;
-  }
-
-  @Override
-  public String journalPluginId() {
-    return journal.journalPluginId();
-  }
-
-  @Override
-  public String snapshotPluginId() {
-    return journal.snapshotPluginId();
   }
 
   @Override
@@ -131,26 +109,25 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
 
   @Override
   public CommandHandler<Input, Event, Table> commandHandler() {
-    return (table, input) -> {
-      stash.release(input);
-      ArbiterRules rules = new ArbiterRules(host.settings(), table, nodes);
-      if (input instanceof Petition petition) {
-        return change(table, rules.onPetition(petition), isFailure(petition));
-      }
-      if (input instanceof Order order) {
-        return nodes.hasHeardAll() ? onOrder(rules, order) : Effect().none(); // it is repeated
-      }
-      if (input instanceof Heartbeat beat) {
-        nodes.hear(beat);
-        tellIfBehind(beat, table);
-      } else {
-        nodes.tick(table);
-      }
-      return change(
-          table,
-          table.guests().stream().flatMap(it -> rules.repair(it).stream()).findFirst(),
-          true);
-    };
+    return releasing(this::onInput);
+  }
+
+  private Effect<Event, Table> onInput(Table table, Input input) {
+    ArbiterRules rules = new ArbiterRules(host.settings(), table, nodes);
+    if (input instanceof Petition petition) {
+      return change(table, rules.onPetition(petition), isFailure(petition));
+    }
+    if (input instanceof Order order) {
+      return nodes.hasHeardAll() ? onOrder(rules, order) : Effect().none(); // it is repeated
+    }
+    if (input instanceof Heartbeat beat) {
+      nodes.hear(beat);
+      tellIfBehind(beat, table);
+    } else {
+      nodes.tick(table);
+    }
+    return change(
+        table, table.guests().stream().flatMap(it -> rules.repair(it).stream()).findFirst(), true);
   }
 
   private static boolean isFailure(Petition petition) {

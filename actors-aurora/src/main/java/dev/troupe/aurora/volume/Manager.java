@@ -17,7 +17,7 @@ import dev.troupe.aurora.volume.VolumeMessage.Inspected;
 import dev.troupe.aurora.volume.VolumeMessage.Order;
 import dev.troupe.aurora.volume.VolumeMessage.Recalled;
 import dev.troupe.aurora.volume.VolumeMessage.ToManager;
-import dev.troupe.net.MastersJournal;
+import dev.troupe.net.GuardedMaster;
 import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,12 +28,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.slf4j.Logger;
@@ -43,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * The storage control plane (§3.3, §5), one of the cluster's masters. It places the segments,
  * appoints the writer, and records epochs and truncations. Reads and commits never pass it.
  */
-final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configuration> {
+final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
   static final String NAME = "aurora-manager";
   private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
   private static final int SNAPSHOT_EVENTS = 200;
@@ -58,8 +56,6 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private final ActorContext<Input> context;
   private final TimerScheduler<Input> timers;
   private final Host host;
-  private final MastersJournal journal;
-  private final StashGuard<Input> stash;
   private Nodes nodes;
   private PromotionRules promotion;
   private JournalCheck check;
@@ -68,22 +64,19 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
 
   private Manager(ActorContext<Input> context, TimerScheduler<Input> timers, Host host) {
     super(
-        PersistenceId.ofUniqueId(NAME),
-        StashGuard.restart(Duration.ofMillis(200), Duration.ofSeconds(2)));
+        context,
+        new StashGuard<>(context, Input.class),
+        NAME,
+        Duration.ofMillis(200),
+        Duration.ofSeconds(2));
     this.context = context;
     this.timers = timers;
     this.host = host;
-    this.journal = MastersJournal.of(context.getSystem());
-    this.stash = new StashGuard<>(context, Input.class);
   }
 
   static Behavior<Input> create(Host host) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new Manager(context, timers, host).guarded()));
-  }
-
-  private Behavior<Input> guarded() {
-    return stash.around(this);
   }
 
   @Override
@@ -94,21 +87,6 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   @Override
   public EventHandler<Configuration, Event> eventHandler() {
     return Configuration::after;
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return StashGuard.CAPACITY;
-  }
-
-  @Override
-  public String journalPluginId() {
-    return journal.journalPluginId();
-  }
-
-  @Override
-  public String snapshotPluginId() {
-    return journal.snapshotPluginId();
   }
 
   @Override
@@ -133,11 +111,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
 
   @Override
   public CommandHandler<Input, Event, Configuration> commandHandler() {
-    CommandHandler<Input, Event, Configuration> handlers = handlers();
-    return (state, command) -> {
-      stash.release(command);
-      return handlers.apply(state, command);
-    };
+    return releasing(handlers());
   }
 
   private CommandHandler<Input, Event, Configuration> handlers() {

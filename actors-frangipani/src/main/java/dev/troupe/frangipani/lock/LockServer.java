@@ -4,12 +4,11 @@ import dev.troupe.frangipani.lock.LockMessage.Renew;
 import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
-import dev.troupe.net.MastersJournal;
+import dev.troupe.net.GuardedMaster;
 import dev.troupe.net.NodeWorld;
 import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -17,12 +16,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.slf4j.Logger;
@@ -32,8 +29,7 @@ import org.slf4j.LoggerFactory;
  * The one active lock server. Its {@link LockServerState} handles the commands; this actor journals
  * what must outlive it.
  */
-public final class LockServer
-    extends EventSourcedBehavior<LockServer.Command, LockEvent, ClerkTable> {
+public final class LockServer extends GuardedMaster<LockServer.Command, LockEvent, ClerkTable> {
   /** Its name in the network and in the journal. */
   public static final String NAME = "frangipani-locks";
 
@@ -60,8 +56,6 @@ public final class LockServer
   private final LockSettings settings;
   private final NodeWorld world;
   private final Hints hints;
-  private final MastersJournal journal;
-  private final StashGuard<Command> stash;
   private final Executor whenConfirmed;
   private final Consumer<LockStatus> watcher;
   private final Address self;
@@ -77,15 +71,16 @@ public final class LockServer
       Executor whenConfirmed,
       Consumer<LockStatus> watcher) {
     super(
-        PersistenceId.ofUniqueId(NAME),
-        StashGuard.restart(settings.tick(), settings.tick().multipliedBy(16)));
+        context,
+        new StashGuard<>(context, Command.class),
+        NAME,
+        settings.tick(),
+        settings.tick().multipliedBy(16));
     this.actor = context.getSelf();
     this.timers = timers;
     this.settings = settings;
     this.world = world;
     this.hints = hints;
-    this.journal = MastersJournal.of(context.getSystem());
-    this.stash = new StashGuard<>(context, Command.class);
     this.whenConfirmed = whenConfirmed;
     this.watcher = watcher;
     self =
@@ -127,10 +122,6 @@ public final class LockServer
                         .guarded()));
   }
 
-  private Behavior<Command> guarded() {
-    return stash.around(this);
-  }
-
   @Override
   public ClerkTable emptyState() {
     return ClerkTable.EMPTY;
@@ -142,21 +133,14 @@ public final class LockServer
   }
 
   @Override
-  public Optional<Integer> stashCapacity() {
-    return StashGuard.CAPACITY;
-  }
-
-  @Override
   public String journalPluginId() {
-    return settings.journalPlugin().isEmpty()
-        ? journal.journalPluginId()
-        : settings.journalPlugin();
+    return settings.journalPlugin().isEmpty() ? super.journalPluginId() : settings.journalPlugin();
   }
 
   @Override
   public String snapshotPluginId() {
     return settings.snapshotPlugin().isEmpty()
-        ? journal.snapshotPluginId()
+        ? super.snapshotPluginId()
         : settings.snapshotPlugin();
   }
 
@@ -181,10 +165,7 @@ public final class LockServer
 
   @Override
   public CommandHandler<Command, LockEvent, ClerkTable> commandHandler() {
-    return (table, command) -> {
-      stash.release(command);
-      return state.onCommand(command);
-    };
+    return releasing((table, command) -> state.onCommand(command));
   }
 
   void become(LockServerState next) {

@@ -8,7 +8,7 @@ import dev.troupe.frangipani.petal.PetalMessage.Heartbeat;
 import dev.troupe.frangipani.petal.PetalMessage.ManagerBehind;
 import dev.troupe.frangipani.petal.PetalMessage.TakeSnapshot;
 import dev.troupe.net.Address;
-import dev.troupe.net.MastersJournal;
+import dev.troupe.net.GuardedMaster;
 import dev.troupe.net.Network;
 import dev.troupe.net.StashGuard;
 import java.util.List;
@@ -19,12 +19,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.slf4j.Logger;
@@ -35,8 +33,7 @@ import org.slf4j.LoggerFactory;
  * map. On the replicated journal a Raft group agrees on them, and a deposed manager can add none.
  * Reads and writes of blocks do not need it.
  */
-public final class PetalManager
-    extends EventSourcedBehavior<PetalManager.Command, PetalMap, PetalMap> {
+public final class PetalManager extends GuardedMaster<PetalManager.Command, PetalMap, PetalMap> {
   /** Its name in the network and in the journal. */
   public static final String NAME = "petal-manager";
 
@@ -55,8 +52,6 @@ public final class PetalManager
   private final IntSupplier servers;
   private final Predicate<String> leaves;
   private final Hints hints;
-  private final MastersJournal journal;
-  private final StashGuard<Command> stash;
   private final Address self;
   private Liveness heard;
   private ServersAhead ahead;
@@ -70,16 +65,17 @@ public final class PetalManager
       Predicate<String> leaves,
       Hints hints) {
     super(
-        PersistenceId.ofUniqueId(NAME),
-        StashGuard.restart(settings.heartbeat(), settings.downAfter()));
+        context,
+        new StashGuard<>(context, Command.class),
+        NAME,
+        settings.heartbeat(),
+        settings.downAfter());
     this.timers = timers;
     this.settings = settings;
     this.network = network;
     this.servers = servers;
     this.leaves = leaves;
     this.hints = hints;
-    this.journal = MastersJournal.of(context.getSystem());
-    this.stash = new StashGuard<>(context, Command.class);
     this.self = network.register(NAME, PetalMessage.class, context.getSelf());
   }
 
@@ -117,10 +113,6 @@ public final class PetalManager
                         .guarded()));
   }
 
-  private Behavior<Command> guarded() {
-    return stash.around(this);
-  }
-
   @Override
   public PetalMap emptyState() {
     return PetalMap.NONE;
@@ -132,21 +124,14 @@ public final class PetalManager
   }
 
   @Override
-  public Optional<Integer> stashCapacity() {
-    return StashGuard.CAPACITY;
-  }
-
-  @Override
   public String journalPluginId() {
-    return settings.journalPlugin().isEmpty()
-        ? journal.journalPluginId()
-        : settings.journalPlugin();
+    return settings.journalPlugin().isEmpty() ? super.journalPluginId() : settings.journalPlugin();
   }
 
   @Override
   public String snapshotPluginId() {
     return settings.snapshotPlugin().isEmpty()
-        ? journal.snapshotPluginId()
+        ? super.snapshotPluginId()
         : settings.snapshotPlugin();
   }
 
@@ -170,11 +155,7 @@ public final class PetalManager
 
   @Override
   public CommandHandler<Command, PetalMap, PetalMap> commandHandler() {
-    CommandHandler<Command, PetalMap, PetalMap> handlers = handlers();
-    return (state, command) -> {
-      stash.release(command);
-      return handlers.apply(state, command);
-    };
+    return releasing(handlers());
   }
 
   private CommandHandler<Command, PetalMap, PetalMap> handlers() {

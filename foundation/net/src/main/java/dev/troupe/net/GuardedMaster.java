@@ -1,0 +1,56 @@
+package dev.troupe.net;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+
+/**
+ * A master that keeps its events in the {@link MastersJournal}, behind a {@link StashGuard}. It
+ * restarts when a write fails.
+ */
+@InternalApi
+public abstract class GuardedMaster<C, E, S> extends EventSourcedBehavior<C, E, S> {
+  protected final StashGuard<C> stash;
+  private final MastersJournal journal;
+
+  /** The pause before a restart grows from {@code least} to {@code most}. */
+  protected GuardedMaster(
+      ActorContext<C> context, StashGuard<C> stash, String id, Duration least, Duration most) {
+    super(PersistenceId.ofUniqueId(id), StashGuard.restart(least, most));
+    this.stash = stash;
+    this.journal = MastersJournal.of(context.getSystem());
+  }
+
+  /** The behavior to spawn. */
+  protected final Behavior<C> guarded() {
+    return stash.around(this);
+  }
+
+  /** Wraps the command handler, so that the guard learns which commands wait no more. */
+  protected final CommandHandler<C, E, S> releasing(CommandHandler<C, E, S> handlers) {
+    return (state, command) -> {
+      stash.release(command);
+      return handlers.apply(state, command);
+    };
+  }
+
+  @Override
+  public String journalPluginId() {
+    return journal.journalPluginId();
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return journal.snapshotPluginId();
+  }
+
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return StashGuard.CAPACITY;
+  }
+}
