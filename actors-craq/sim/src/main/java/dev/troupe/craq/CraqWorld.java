@@ -16,10 +16,10 @@ import dev.troupe.net.sim.FilteredNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.net.sim.WatchedNetwork;
 import dev.troupe.testkit.sim.Counts;
-import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
+import dev.troupe.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,10 +37,9 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The manager on the node m, and servers with their clients on n1, n2 and so on. */
-final class CraqWorld implements AutoCloseable {
+final class CraqWorld extends SimWorld {
   static final String MANAGER = "m";
   static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -60,7 +58,6 @@ final class CraqWorld implements AutoCloseable {
   /** A message between two nodes. */
   record Sent(String from, String to, CraqMessage message) {}
 
-  final Sim sim;
   final List<String> servers = new ArrayList<>();
 
   /** The nodes whose links are {@link OlderLinks}. */
@@ -75,21 +72,19 @@ final class CraqWorld implements AutoCloseable {
   private final Map<String, SimStore> stores = new HashMap<>();
   private final Map<String, CraqClient> clients = new HashMap<>();
   private final List<Meters> meters = new ArrayList<>();
-  private final Map<String, Long> counts = new TreeMap<>();
   private Configuration configuration = Configuration.NONE;
 
   CraqWorld(long seed, String replay, int nodes, String settings) {
-    String all = settings + "\ntroupe.craq.journal-plugin = \"\"";
-    sim =
-        Sim.seeded(
-            seed,
-            SETTINGS
-                .computeIfAbsent(all, SimSettings.defaults()::withNodeConfig)
-                .withReplayHint(replay));
+    super(seed, simulated(settings).withReplayHint(replay));
     addNode(MANAGER);
     for (int i = 0; i < nodes; i++) {
       addServer();
     }
+  }
+
+  private static SimSettings simulated(String settings) {
+    String all = settings + "\ntroupe.craq.journal-plugin = \"\"";
+    return SETTINGS.computeIfAbsent(all, SimSettings.defaults()::withNodeConfig);
   }
 
   String addServer() {
@@ -101,22 +96,11 @@ final class CraqWorld implements AutoCloseable {
 
   private void addNode(String name) {
     stores.put(name, new SimStore());
-    sim.node(
-        name,
-        node ->
-            Behaviors.<Runnable>setup(
-                context -> {
-                  start(context, node);
-                  return Behaviors.receiveMessage(
-                      work -> {
-                        work.run();
-                        return Behaviors.same();
-                      });
-                }));
+    addNode(name, this::start);
   }
 
   /** The manager's node holds no chains, and has a client like the others. */
-  private void start(ActorContext<Runnable> root, SimNodeContext node) {
+  private void start(ActorContext<?> root, SimNodeContext node) {
     String name = node.nodeName();
     Config config = root.getSystem().settings().config();
     Config own = ConfigFactory.parseMap(Map.of("troupe.craq.hold-chains", !name.equals(MANAGER)));
@@ -183,10 +167,7 @@ final class CraqWorld implements AutoCloseable {
 
   /** Begins a call as a task of the node. If that is down or crashes, there is never a result. */
   <T> CompletableFuture<T> on(String node, Function<CraqClient, CompletionStage<T>> call) {
-    CompletableFuture<Void> begun = new CompletableFuture<>();
-    CompletableFuture<T> result = begun.thenCompose(now -> call.apply(clients.get(node)));
-    sim.node(node).tell((Runnable) () -> begun.complete(null));
-    return result;
+    return on(node, () -> call.apply(clients.get(node)));
   }
 
   <T> T call(String node, Function<CraqClient, CompletionStage<T>> call) {
@@ -217,23 +198,14 @@ final class CraqWorld implements AutoCloseable {
         now -> now.settled() && now.nodes().stream().filter(NodeStatus::alive).count() == up);
   }
 
-  void require(boolean holds, String rule, Object what) {
-    if (!holds) {
-      sim.found(rule, String.valueOf(what));
-    }
-  }
-
-  void count(String what) {
-    counts.merge(what, 1L, Long::sum);
-  }
-
   /** Over all lives of all nodes. */
   long sum(ToLongFunction<CraqCounters> counter) {
     return meters.stream().map(one -> one.read(null)).mapToLong(counter).sum();
   }
 
-  Counts counts() {
-    return new Counts(counts)
+  @Override
+  public Counts counts() {
+    return super.counts()
         .with("clean reads", sum(CraqCounters::cleanReads))
         .with("dirty reads", sum(CraqCounters::dirtyReads))
         .with("repeated calls", sum(CraqCounters::repeats))
@@ -260,11 +232,6 @@ final class CraqWorld implements AutoCloseable {
       }
     }
     configuration = now;
-  }
-
-  @Override
-  public void close() {
-    sim.close();
   }
 
   private boolean isOlder(String from, Address to) {

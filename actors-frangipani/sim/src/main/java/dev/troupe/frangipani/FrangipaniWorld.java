@@ -16,9 +16,9 @@ import dev.troupe.net.sim.WatchedNetwork;
 import dev.troupe.replicated.RaftSingleton;
 import dev.troupe.replicated.sim.SimulatedGroup;
 import dev.troupe.testkit.sim.JournalStalls;
-import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
+import dev.troupe.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -27,20 +27,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * The real actors on simulated nodes. n1 to n3 have a Raft group, whose leader runs the lock server
  * and Petal's manager. Each n has a Petal server, each w a workstation.
  */
-final class FrangipaniWorld implements AutoCloseable {
+final class FrangipaniWorld extends SimWorld {
   static final List<String> WORKSTATIONS = List.of("w1", "w2", "w3");
   static final Duration LEASE = Duration.ofMillis(800);
   static final Duration LIMIT = Duration.ofSeconds(60);
@@ -81,7 +78,6 @@ final class FrangipaniWorld implements AutoCloseable {
     boolean passes(String from, KryoMessage message);
   }
 
-  final Sim sim;
   final ProtocolWatch watch;
   final Map<String, SimulatedDisk> disks = new TreeMap<>();
   final SimulatedHints hints = new SimulatedHints(this);
@@ -103,8 +99,8 @@ final class FrangipaniWorld implements AutoCloseable {
       SimSettings settings,
       UnaryOperator<WorkstationSettings> tuning,
       List<String> servers) {
+    super(seed, settings);
     this.servers = servers;
-    sim = Sim.seeded(seed, settings);
     watch = new ProtocolWatch(sim, disks.values());
     servers.forEach(this::addServer);
     for (String name : WORKSTATIONS) {
@@ -184,21 +180,6 @@ final class FrangipaniWorld implements AutoCloseable {
     disks.put(name, new SimulatedDisk(++diskNumbers));
   }
 
-  private void addNode(String name, BiConsumer<ActorContext<?>, SimNodeContext> atStart) {
-    sim.node(
-        name,
-        node ->
-            Behaviors.<Runnable>setup(
-                context -> {
-                  atStart.accept(context, node);
-                  return Behaviors.receiveMessage(
-                      work -> {
-                        work.run();
-                        return Behaviors.same();
-                      });
-                }));
-  }
-
   private NodeWorld world(SimNodeContext node) {
     SimulatedNetwork plain = new SimulatedNetwork(node);
     Network network =
@@ -215,11 +196,7 @@ final class FrangipaniWorld implements AutoCloseable {
    */
   <T> CompletionStage<T> on(
       String workstation, Function<FrangipaniClient, CompletionStage<T>> work) {
-    CompletableFuture<Void> turn = new CompletableFuture<>();
-    if (sim.node(workstation).isUp()) {
-      sim.node(workstation).tell((Runnable) () -> turn.complete(null));
-    }
-    return turn.thenCompose(now -> work.apply(clients.get(workstation)));
+    return on(workstation, () -> work.apply(clients.get(workstation)));
   }
 
   /** One more workstation on the node, from one of its tasks. */
@@ -276,10 +253,5 @@ final class FrangipaniWorld implements AutoCloseable {
                     Collectors.mapping(
                         disk -> disk.stamps(watch.map(), partition), Collectors.toSet())));
     return stamps.get(true).size() == 1 && stamps.get(false).stream().allMatch(List::isEmpty);
-  }
-
-  @Override
-  public void close() {
-    sim.close();
   }
 }

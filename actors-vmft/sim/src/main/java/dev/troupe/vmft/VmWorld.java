@@ -5,11 +5,11 @@ import dev.troupe.net.Address;
 import dev.troupe.net.sim.FilteredNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.net.sim.WatchedNetwork;
-import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
+import dev.troupe.testkit.sim.SimWorld;
 import dev.troupe.vmft.GuestStatus.Endpoint;
 import dev.troupe.vmft.VmMessage.Ack;
 import dev.troupe.vmft.machine.Input;
@@ -18,6 +18,7 @@ import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Program;
 import dev.troupe.vmft.wasm.WasmLoader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,10 +36,9 @@ import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The arbiter on the node m, and one guest, the built-in counter, on n1 to n3. */
-final class VmWorld implements AutoCloseable {
+final class VmWorld extends SimWorld {
   static final String ARBITER = "m";
   static final List<String> HOSTS = List.of("n1", "n2", "n3");
   static final String GUEST = "counter";
@@ -63,7 +62,6 @@ final class VmWorld implements AutoCloseable {
   /** A message between two nodes. */
   record Sent(String from, String to, boolean isToGateway, VmMessage message) {}
 
-  final Sim sim;
   final Invariants invariants = new Invariants(this);
   final Judge judge = new Judge(this);
 
@@ -85,35 +83,18 @@ final class VmWorld implements AutoCloseable {
   private final List<WatchedMachine> machines = new ArrayList<>();
   private final Map<String, Integer> orderlyStops = new HashMap<>();
   private final Set<String> leaving = new HashSet<>();
-  private final Map<String, Long> counts = new TreeMap<>();
 
   VmWorld(long seed, String replay, String settings) {
-    sim =
-        Sim.seeded(
-            seed,
-            SETTINGS
-                .computeIfAbsent(SMALL + settings, SimSettings.defaults()::withNodeConfig)
-                .withReplayHint(replay));
-    addNode(ARBITER);
-    HOSTS.forEach(this::addNode);
+    super(
+        seed,
+        SETTINGS
+            .computeIfAbsent(SMALL + settings, SimSettings.defaults()::withNodeConfig)
+            .withReplayHint(replay));
+    addNode(ARBITER, this::start);
+    HOSTS.forEach(name -> addNode(name, this::start));
   }
 
-  private void addNode(String name) {
-    sim.node(
-        name,
-        node ->
-            Behaviors.<Runnable>setup(
-                context -> {
-                  start(context, node);
-                  return Behaviors.receiveMessage(
-                      work -> {
-                        work.run();
-                        return Behaviors.same();
-                      });
-                }));
-  }
-
-  private void start(ActorContext<Runnable> root, SimNodeContext node) throws IOException {
+  private void start(ActorContext<?> root, SimNodeContext node) {
     String name = node.nodeName();
     SimulatedNetwork network = new SimulatedNetwork(node);
     var system = root.getSystem();
@@ -139,9 +120,13 @@ final class VmWorld implements AutoCloseable {
     if (name.equals(ARBITER)) {
       root.spawn(Arbiter.create(host, any -> false), Arbiter.NAME);
     } else {
-      guests
-          .get(name)
-          .hostGuests(new SimFolder(node.files()), loader(name), ports(name), () -> HOSTS);
+      try {
+        guests
+            .get(name)
+            .hostGuests(new SimFolder(node.files()), loader(name), ports(name), () -> HOSTS);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
     root.getChildren().forEach(root::watch); // else the next crash would hide an actor's end
   }
@@ -238,10 +223,7 @@ final class VmWorld implements AutoCloseable {
 
   /** Begins a call as a task of the node. If that is down or crashes, there is never a result. */
   <T> CompletableFuture<T> on(String node, Function<NodeGuests, CompletionStage<T>> call) {
-    CompletableFuture<Void> begun = new CompletableFuture<>();
-    CompletableFuture<T> result = begun.thenCompose(now -> call.apply(guests.get(node)));
-    sim.node(node).tell((Runnable) () -> begun.complete(null));
-    return result;
+    return on(node, () -> call.apply(guests.get(node)));
   }
 
   <T> T call(String node, Function<NodeGuests, CompletionStage<T>> call) {
@@ -319,23 +301,9 @@ final class VmWorld implements AutoCloseable {
     invariants.excuse(guest().pair().backup().orElseThrow());
   }
 
-  void require(boolean holds, String rule, Object what) {
-    if (!holds) {
-      sim.found(rule, String.valueOf(what));
-    }
-  }
-
-  void count(String what) {
-    counts.merge(what, 1L, Long::sum);
-  }
-
-  Counts counts() {
-    return new Counts(counts);
-  }
-
   @Override
   public void close() {
-    sim.close();
+    super.close();
     machines.forEach(Machine::halt);
   }
 }

@@ -15,6 +15,7 @@ import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
+import dev.troupe.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,10 +35,9 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The manager on the node m, and the nodes n1, n2 and so on, which take three zones in turn. */
-final class VolumeWorld implements AutoCloseable {
+final class VolumeWorld extends SimWorld {
   static final String MANAGER = "m";
   static final Duration LIMIT = Duration.ofSeconds(60);
   static final int ZONES = 3;
@@ -66,7 +65,6 @@ final class VolumeWorld implements AutoCloseable {
     }
   }
 
-  final Sim sim;
   final Invariants invariants;
   final List<String> nodes = new ArrayList<>();
 
@@ -79,48 +77,34 @@ final class VolumeWorld implements AutoCloseable {
   private final Map<String, SimStore> stores = new HashMap<>();
   private final Map<String, VolumeNode> running = new HashMap<>();
   private final List<VolumeNode> lives = new ArrayList<>();
-  private final Map<String, Long> counts = new TreeMap<>();
   private VolumeAdmin admin;
 
   /**
    * @param settings keys of {@code troupe.aurora.volume} in place of the small ones
    */
   VolumeWorld(long seed, String replay, int count, String settings) {
-    String all = SMALL + JournalStalls.SMALL_STASH + "troupe.aurora.volume {" + settings + "}";
-    SimSettings simulated = SETTINGS.computeIfAbsent(all, SimSettings.defaults()::withNodeConfig);
-    sim = Sim.seeded(seed, simulated.withReplayHint(replay));
+    super(seed, simulated(settings).withReplayHint(replay));
     invariants = new Invariants(sim, this::count);
-    add(MANAGER);
+    addNode(MANAGER, this::start);
     for (int i = 0; i < count; i++) {
       addNode();
     }
+  }
+
+  private static SimSettings simulated(String settings) {
+    String all = SMALL + JournalStalls.SMALL_STASH + "troupe.aurora.volume {" + settings + "}";
+    return SETTINGS.computeIfAbsent(all, SimSettings.defaults()::withNodeConfig);
   }
 
   String addNode() {
     String name = "n" + (nodes.size() + 1);
     nodes.add(name);
     stores.put(name, new SimStore());
-    add(name);
+    addNode(name, this::start);
     return name;
   }
 
-  private void add(String name) {
-    sim.node(
-        name,
-        node ->
-            Behaviors.<Runnable>setup(
-                context -> {
-                  start(context, node);
-                  context.getChildren().forEach(context::watch); // else a crash would hide an end
-                  return Behaviors.receiveMessage(
-                      work -> {
-                        work.run();
-                        return Behaviors.same();
-                      });
-                }));
-  }
-
-  private void start(ActorContext<Runnable> root, SimNodeContext node) {
+  private void start(ActorContext<?> root, SimNodeContext node) {
     String name = node.nodeName();
     Config zone = ConfigFactory.parseMap(Map.of("troupe.aurora.volume.zone", zoneOf(name)));
     SimulatedNetwork network = new SimulatedNetwork(node);
@@ -143,6 +127,7 @@ final class VolumeWorld implements AutoCloseable {
       running.put(name, new VolumeNode(host, store, root::spawn));
       lives.add(running.get(name));
     }
+    root.getChildren().forEach(root::watch); // else a crash would hide an end
   }
 
   String zoneOf(String node) {
@@ -210,18 +195,11 @@ final class VolumeWorld implements AutoCloseable {
 
   /** Begins a call as a task of the node. If that is down or crashes, there is never a result. */
   <T> CompletableFuture<T> on(String node, Function<Volume, CompletionStage<T>> call) {
-    return task(node, () -> call.apply(running.get(node).volume()));
+    return on(node, () -> call.apply(running.get(node).volume()));
   }
 
   <T> CompletableFuture<T> order(Function<VolumeAdmin, CompletionStage<T>> call) {
-    return task(MANAGER, () -> call.apply(admin));
-  }
-
-  private <T> CompletableFuture<T> task(String node, Supplier<CompletionStage<T>> call) {
-    CompletableFuture<Void> begun = new CompletableFuture<>();
-    CompletableFuture<T> result = begun.thenCompose(now -> call.get());
-    sim.node(node).tell((Runnable) () -> begun.complete(null));
-    return result;
+    return on(MANAGER, () -> call.apply(admin));
   }
 
   /** Runs until the manager's status is a wanted one. */
@@ -299,26 +277,18 @@ final class VolumeWorld implements AutoCloseable {
                         invariants.page(stored.page(), Long.MAX_VALUE)));
   }
 
-  void count(String what) {
-    counts.merge(what, 1L, Long::sum);
-  }
-
   /** Over all lives of all nodes. */
   long sum(ToLongFunction<VolumeCounters> counter) {
     return lives.stream().map(VolumeNode::counters).mapToLong(counter).sum();
   }
 
-  Counts counts() {
-    return new Counts(counts)
+  @Override
+  public Counts counts() {
+    return super.counts()
         .with("commits", sum(VolumeCounters::commits))
         .with("fetched pages", sum(VolumeCounters::pageFetches))
         .with("gossiped records", sum(VolumeCounters::gossipedRecords))
         .with("repaired pages", sum(VolumeCounters::repairedPages))
         .with("damaged pages", sum(VolumeCounters::damagedPages));
-  }
-
-  @Override
-  public void close() {
-    sim.close();
   }
 }

@@ -1,15 +1,12 @@
 package dev.troupe.replicated.sim;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.testkit.sim.Counts;
-import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
+import dev.troupe.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -21,7 +18,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Three members of the group, and a node without one. */
-final class GroupWorld implements AutoCloseable {
+final class GroupWorld extends SimWorld {
   static final List<String> MEMBERS = SimulatedGroup.MEMBERS;
   static final String CLIENT = "c1";
 
@@ -35,12 +32,10 @@ final class GroupWorld implements AutoCloseable {
 
   private record Work(Consumer<ActorContext<Work>> work) {}
 
-  final Sim sim;
   private final SimulatedGroup group = new SimulatedGroup();
-  private final Map<String, Long> counts = new TreeMap<>();
 
   GroupWorld(long seed, String replay) {
-    sim = Sim.seeded(seed, (seed % 8 < 4 ? SETTINGS : READ_BY_LEASE).withReplayHint(replay));
+    super(seed, (seed % 8 < 4 ? SETTINGS : READ_BY_LEASE).withReplayHint(replay));
   }
 
   /** Starts the nodes; {@code atStart} runs in each life of each. */
@@ -81,24 +76,5 @@ final class GroupWorld implements AutoCloseable {
     Cancellable again = sim.every(Duration.ofMillis(300), attempt);
     sim.runUntil(rule, condition, Duration.ofSeconds(20));
     again.cancel();
-  }
-
-  void require(boolean holds, String rule, String what) {
-    if (!holds) {
-      sim.found(rule, what);
-    }
-  }
-
-  void count(String what) {
-    counts.merge(what, 1L, Long::sum);
-  }
-
-  Counts counts() {
-    return new Counts(counts);
-  }
-
-  @Override
-  public void close() {
-    sim.close();
   }
 }
