@@ -13,6 +13,7 @@ import dev.troupe.craq.CraqMessage.ToMember;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
+import dev.troupe.net.ForwardingNetwork;
 import dev.troupe.net.Network;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -31,7 +31,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * because an envelope of Artery costs far more than a message does. They wait until all members
  * that are ready have run. Those of writes also wait for the end of a sync that is under way.
  */
-final class Outbox implements Network {
+final class Outbox implements ForwardingNetwork {
   static final String INBOX = "craq-inbox";
 
   private final Network network;
@@ -75,13 +75,8 @@ final class Outbox implements Network {
   }
 
   @Override
-  public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
-    return network.register(actor, type, receiver);
-  }
-
-  @Override
-  public void unregister(String actor) {
-    network.unregister(actor);
+  public Network network() {
+    return network;
   }
 
   /** Heartbeats pass at once, because the members' thread may be waiting for the disk. */

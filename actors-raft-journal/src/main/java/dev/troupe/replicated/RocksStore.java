@@ -1,19 +1,16 @@
 package dev.troupe.replicated;
 
 import dev.troupe.journal.Disk;
+import dev.troupe.journal.RocksRows;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.BiPredicate;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
-import org.rocksdb.CompressionType;
-import org.rocksdb.DbPath;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -46,24 +43,15 @@ final class RocksStore implements KeyValueStore {
   RocksStore(Path folder) throws IOException {
     this.folder = folder;
     options =
-        new Options()
+        RocksRows.usualOptions(folder)
             .setCreateIfMissing(Disk.real().list(folder).isEmpty())
             .setAvoidFlushDuringShutdown(true)
             .setWriteBufferSize(WRITE_BUFFER)
             .setMaxWriteBufferNumber(3)
             .setTargetFileSizeBase(2 * WRITE_BUFFER)
-            .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setBytesPerSync(1 << 20) // else a sync of Raft's log waits for a whole table
             .setMaxManifestFileSize(1 << 20) // each checkpoint copies it
             .setMaxOpenFiles(256)
-            .setAllowFAllocate(false)
-            .setMaxBgErrorResumeCount(0)
-            // With a path of its own RocksDB fails on a full disk, and does not wait for room.
-            .setCfPaths(List.of(new DbPath(folder, Long.MAX_VALUE)))
-            .setStatsDumpPeriodSec(0)
-            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-            .setMaxLogFileSize(1 << 20)
-            .setKeepLogFileNum(2)
             .setTableFormatConfig(
                 new BlockBasedTableConfig()
                     .setBlockCache(cache)

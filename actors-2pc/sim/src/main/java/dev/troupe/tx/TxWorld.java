@@ -2,6 +2,7 @@ package dev.troupe.tx;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.net.ForwardingNetwork;
 import dev.troupe.net.Network;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.replicated.sim.SimulatedGroup;
@@ -22,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
@@ -185,7 +185,7 @@ final class TxWorld extends World {
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  private final class Filtered implements Network {
+  private final class Filtered implements ForwardingNetwork {
     private final SimulatedNetwork network;
 
     Filtered(SimulatedNetwork network) {
@@ -193,13 +193,8 @@ final class TxWorld extends World {
     }
 
     @Override
-    public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
-      return network.register(actor, type, receiver);
-    }
-
-    @Override
-    public void unregister(String actor) {
-      network.unregister(actor);
+    public Network network() {
+      return network;
     }
 
     @Override

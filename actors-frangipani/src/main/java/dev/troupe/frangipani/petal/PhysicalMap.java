@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.petal;
 
+import dev.troupe.journal.RocksRows;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,9 +9,6 @@ import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
-import org.rocksdb.CompressionType;
-import org.rocksdb.DbPath;
-import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -51,25 +49,16 @@ final class PhysicalMap implements AutoCloseable {
   PhysicalMap(Path folder, Access access, boolean dropsBadTail) throws RocksDBException {
     Path map = folder.resolve(NAME);
     options =
-        new Options()
+        RocksRows.usualOptions(map)
             .setCreateIfMissing(access == Access.CREATE)
             .setWriteBufferSize(16 << 20)
             .setTargetFileSizeBase(16 << 20)
-            .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setAvoidFlushDuringShutdown(true)
             .setWalRecoveryMode(
                 dropsBadTail
                     ? WALRecoveryMode.PointInTimeRecovery
                     : WALRecoveryMode.TolerateCorruptedTailRecords)
             .setMaxOpenFiles(256)
-            .setAllowFAllocate(false)
-            .setMaxBgErrorResumeCount(0)
-            // With a path of its own RocksDB fails on a full disk, and does not wait for room.
-            .setCfPaths(List.of(new DbPath(map, Long.MAX_VALUE)))
-            .setStatsDumpPeriodSec(0)
-            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-            .setMaxLogFileSize(1 << 20)
-            .setKeepLogFileNum(2)
             .setTableFormatConfig(
                 new BlockBasedTableConfig()
                     .setFilterPolicy(filter)

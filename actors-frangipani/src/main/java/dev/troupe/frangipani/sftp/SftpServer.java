@@ -3,6 +3,7 @@ package dev.troupe.frangipani.sftp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.net.Daemons;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.port.ConnectionLimit;
 import dev.troupe.net.port.PortAccess;
@@ -41,6 +42,8 @@ public final class SftpServer implements AutoCloseable {
   /** Without it a process that is out of descriptors would spin on accept. */
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
+  private static final Daemons THREADS = new Daemons("frangipani-sftp");
+
   private final SftpSettings settings;
   private final IpNetworks networks;
   private final ConnectionLimit limit;
@@ -50,7 +53,7 @@ public final class SftpServer implements AutoCloseable {
   private final Supplier<FrangipaniFileSystem> files;
 
   /** The limits of sessions and channels bound them. */
-  private final ExecutorService threads = Executors.newCachedThreadPool(SftpServer::daemon);
+  private final ExecutorService threads = Executors.newCachedThreadPool(THREADS);
 
   private final AsynchronousChannelGroup sockets;
   private final AsynchronousServerSocketChannel listener;
@@ -153,7 +156,7 @@ public final class SftpServer implements AutoCloseable {
             folderForHostKey,
             sharedKeys,
             mountedAtFirstUse);
-    var unused = users.whenKnown().thenRun(daemon(server::acceptAll)::start);
+    var unused = users.whenKnown().thenRun(THREADS.newThread(server::acceptAll)::start);
     return server;
   }
 
@@ -259,11 +262,5 @@ public final class SftpServer implements AutoCloseable {
     } catch (ExecutionException e) {
       LOG.debug("A refused client has left already", e);
     }
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "frangipani-sftp");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.frangipani.nio;
 
 import dev.troupe.frangipani.TestVolume;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;

@@ -2,6 +2,7 @@ package dev.troupe.zookeeper.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -208,20 +209,17 @@ final class Link {
   /** Ends the session on a thread of its own, because the handle waits for the server. */
   CompletionStage<Void> close() {
     CompletableFuture<Void> closed = new CompletableFuture<>();
-    Thread closer =
-        new Thread(
-            () -> {
-              try {
-                handle.close();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              } finally {
-                closed.complete(null);
-              }
-            },
-            "zookeeper-client-close");
-    closer.setDaemon(true);
-    closer.start();
+    Daemons.start(
+        "zookeeper-client-close",
+        () -> {
+          try {
+            handle.close();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          } finally {
+            closed.complete(null);
+          }
+        });
     return closed.completeOnTimeout(
         null, settings.requestLimit().toMillis(), TimeUnit.MILLISECONDS);
   }

@@ -80,25 +80,16 @@ public abstract class RocksRows {
     filter = new BloomFilter();
     options =
         ownOptions
-            .apply(new Options())
+            .apply(usualOptions(folder))
             .setCreateIfMissing(true)
             // By default RocksDB silently drops all that follows a damaged place in its log.
             .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
             .setWriteBufferSize(writeBufferBytes)
             .setMaxWriteBufferNumber(3)
-            .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setBytesPerSync(1 << 20) // else a sync of the journal waits for a whole table
             .setWalBytesPerSync(1 << 20)
             .setMaxCompactionBytes(Math.max(keptFree / 2, 64 << 20)) // it needs as much room
             .setMaxOpenFiles(512)
-            .setAllowFAllocate(false)
-            .setMaxBgErrorResumeCount(0)
-            // With a path of its own RocksDB fails on a full disk, and does not wait for room.
-            .setCfPaths(List.of(new DbPath(folder, Long.MAX_VALUE)))
-            .setStatsDumpPeriodSec(0)
-            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-            .setMaxLogFileSize(1 << 20)
-            .setKeepLogFileNum(2)
             .setTableFormatConfig(
                 new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
     try {
@@ -115,6 +106,20 @@ public abstract class RocksRows {
       close();
       throw failure(folder, e);
     }
+  }
+
+  /** What each RocksDB beside the journal has: it keeps short logs, and fails on a full disk. */
+  public static Options usualOptions(Path folder) {
+    return new Options()
+        .setCompressionType(CompressionType.LZ4_COMPRESSION)
+        .setAllowFAllocate(false)
+        .setMaxBgErrorResumeCount(0)
+        // With a path of its own RocksDB fails on a full disk, and does not wait for room.
+        .setCfPaths(List.of(new DbPath(folder, Long.MAX_VALUE)))
+        .setStatsDumpPeriodSec(0)
+        .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+        .setMaxLogFileSize(1 << 20)
+        .setKeepLogFileNum(2);
   }
 
   /** Opened for writing, RocksDB would delete the tables that its MANIFEST does not name. */

@@ -3,6 +3,7 @@ package dev.troupe.frangipani.mount;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.Vfs;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -69,9 +70,7 @@ public final class FuseMount {
    */
   public void serve(BooleanSupplier stop) throws IOException {
     FutureTask<Void> reading = new FutureTask<>(this::readRequests);
-    Thread reader = new Thread(reading, "fuse-requests");
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.start("fuse-requests", reading);
     try {
       while (!hasEnded(reading) && !stop.getAsBoolean()) {
         session.interruptWhere(Signals::isToldToEnd);

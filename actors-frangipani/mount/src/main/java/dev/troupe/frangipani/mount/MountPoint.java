@@ -2,6 +2,7 @@ package dev.troupe.frangipani.mount;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -222,12 +223,10 @@ public final class MountPoint {
     }
     FuseDevice.user(); // loads the native code outside the time limit
     CompletableFuture<State> state = new CompletableFuture<>();
-    Thread probe =
-        new Thread(
-            () -> state.complete(FuseDevice.isDisconnected(folder) ? State.DEAD : State.MOUNTED),
-            "fuse-probe");
-    probe.setDaemon(true); // a frozen mount never answers it
-    probe.start();
+    // A frozen mount never answers the probe.
+    Daemons.start(
+        "fuse-probe",
+        () -> state.complete(FuseDevice.isDisconnected(folder) ? State.DEAD : State.MOUNTED));
     return state
         .completeOnTimeout(State.UNRESPONSIVE, PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS)
         .join();

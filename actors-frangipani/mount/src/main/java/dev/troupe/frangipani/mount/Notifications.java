@@ -2,6 +2,7 @@ package dev.troupe.frangipani.mount;
 
 import dev.troupe.frangipani.Kernel;
 import dev.troupe.frangipani.VfsCall;
+import dev.troupe.net.Daemons;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
@@ -96,15 +97,6 @@ final class Notifications implements Kernel {
   /** Runs its tasks in their order, and has no thread while it is idle. */
   static Executor thread(String name) {
     return new ThreadPoolExecutor(
-        0,
-        1,
-        10,
-        TimeUnit.SECONDS,
-        new LinkedBlockingQueue<>(),
-        work -> {
-          Thread daemon = new Thread(work, name);
-          daemon.setDaemon(true);
-          return daemon;
-        });
+        0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemons(name));
   }
 }

@@ -2,11 +2,11 @@ package dev.troupe.net.sim;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.net.ForwardingNetwork;
 import dev.troupe.net.Network;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -15,7 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
  * As on a voter, the next message to the same node takes it along.
  */
 @InternalApi
-public final class HoldingNetwork implements Network {
+public final class HoldingNetwork implements ForwardingNetwork {
 
   /** Tests rely on the exact runs of lower seeds. */
   public static final long FIRST_SEED = 20_000_000;
@@ -35,13 +35,8 @@ public final class HoldingNetwork implements Network {
   }
 
   @Override
-  public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
-    return network.register(actor, type, receiver);
-  }
-
-  @Override
-  public void unregister(String actor) {
-    network.unregister(actor);
+  public Network network() {
+    return network;
   }
 
   @Override
