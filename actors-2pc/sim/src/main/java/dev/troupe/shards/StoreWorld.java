@@ -87,11 +87,6 @@ final class StoreWorld extends World {
 
   private final boolean hosts;
 
-  /** Without {@link GroupHost}s, so the store cannot be spread. */
-  StoreWorld(long seed, String replay) {
-    this(seed, replay, List.of());
-  }
-
   /** With further nodes that have no vote, and a {@link GroupHost} on each node. */
   StoreWorld(long seed, String replay, List<String> others) {
     this(seed, replay, others, "");

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -22,7 +21,6 @@ import java.util.function.Supplier;
 final class BufferPool implements Volume {
   private final Host host;
   private final Consumer<Instance.Input> instance;
-  private final List<Consumer<Role>> listeners = new CopyOnWriteArrayList<>();
   private final PageCache cache;
   private final TreeSet<View> pins =
       new TreeSet<>(
@@ -81,14 +79,6 @@ final class BufferPool implements Volume {
   @Override
   public Role role() {
     return role;
-  }
-
-  @Override
-  public void onRoleChange(Consumer<Role> listener) {
-    synchronized (listeners) {
-      listeners.add(listener);
-      listener.accept(role);
-    }
   }
 
   @Override
@@ -200,11 +190,8 @@ final class BufferPool implements Volume {
 
   void setRole(Role now) {
     if (!now.equals(role)) {
-      synchronized (listeners) {
-        synchronized (this) {
-          role = now;
-        }
-        listeners.forEach(listener -> listener.accept(now));
+      synchronized (this) {
+        role = now;
       }
       wake();
     }

@@ -3,7 +3,6 @@ package dev.troupe.aurora.volume;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -97,9 +96,6 @@ public interface Volume {
 
   /** The role at this moment. */
   Role role();
-
-  /** Calls the listener now and after each change of the role. It must be quick. */
-  void onRoleChange(Consumer<Role> listener);
 
   /**
    * The newest durable state that this node knows, on a writer or a replica.

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
 /** A volume in memory, whose test says when commits become durable and who writes. */
 final class MemoryVolume {
@@ -175,11 +174,6 @@ final class MemoryVolume {
           State state = node.equals(writer) ? State.OPEN : State.FOLLOWING;
           return new Role(state, epoch, Optional.of(writer));
         }
-      }
-
-      @Override
-      public void onRoleChange(Consumer<Role> listener) {
-        throw new UnsupportedOperationException("sessions ask for the role");
       }
 
       @Override

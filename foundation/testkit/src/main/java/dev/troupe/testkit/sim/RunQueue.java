@@ -35,10 +35,6 @@ final class RunQueue {
     return size == 0;
   }
 
-  int size() {
-    return size;
-  }
-
   /** Removes a drawn task and returns it; its owner is {@link #takenOwner()} afterwards. */
   Runnable take() {
     int drawn = size == 1 ? 0 : draw.nextInt(size);

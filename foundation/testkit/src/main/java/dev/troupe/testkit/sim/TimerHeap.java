@@ -54,10 +54,6 @@ final class TimerHeap {
     cancelled = 0;
   }
 
-  int size() {
-    return heap.size();
-  }
-
   /**
    * Timers are mostly cancelled long before they are due; without a sweep they would fill the heap.
    */

@@ -86,10 +86,6 @@ final class Trace {
     return hash;
   }
 
-  long events() {
-    return written;
-  }
-
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     for (long i = Math.max(0, written - ring.length); i < written; i++) {
