@@ -138,7 +138,7 @@ final class Routing {
     } else if (op == KvOp.SCRIPT_FLUSH || op == KvOp.SET_KEY_EVENTS) {
       new ScriptSharing(calls, job, then).runEverywhere();
     } else {
-      new Surveying(calls, job, this::later, then).ask();
+      new AllKeysQuery(calls, job, this::later, then).ask();
     }
   }
 

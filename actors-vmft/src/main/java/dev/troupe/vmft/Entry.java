@@ -2,8 +2,8 @@ package dev.troupe.vmft;
 
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Nondeterminism;
 import java.util.List;
 
 /** What the log channel carries (§2.1), and what a checkpoint consists of. */
@@ -31,7 +31,7 @@ sealed interface Entry extends KryoMessage {
       implements KryoMessage {}
 
   /**
-   * One answer of {@link Chance}.
+   * One answer of {@link Nondeterminism}.
    *
    * @param position the system calls since the step began
    * @param nanos by which the clock has advanced

@@ -2,8 +2,8 @@ package dev.troupe.vmft;
 
 import dev.troupe.vmft.Entry.Reading;
 import dev.troupe.vmft.Entry.Reading.Kind;
-import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Nondeterminism;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /** The clock and the random bytes of one step: recorded on the primary, replayed on the backup. */
-abstract sealed class Readings implements Chance {
+abstract sealed class Readings implements Nondeterminism {
 
   private static final byte[] NOTHING = {};
 

@@ -36,7 +36,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private static final int TURN_STEPS = 1_024;
 
   private final Channel channel;
-  private final Shared shared;
+  private final PortState shared;
   private final ClientLogin login;
   private final Replies replies;
   private final Steps steps;
@@ -54,7 +54,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private Queries queries;
   private long key;
 
-  Connection(Channel channel, Shared shared, boolean admitted) {
+  Connection(Channel channel, PortState shared, boolean admitted) {
     this.channel = channel;
     this.shared = shared;
     replies = new Replies(channel);

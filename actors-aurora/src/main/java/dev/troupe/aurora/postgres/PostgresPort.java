@@ -14,7 +14,7 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
  * {@code replica} reads at a replica.
  */
 public final class PostgresPort implements AutoCloseable {
-  private final Shared shared;
+  private final PortState shared;
   private final ClientPort listener;
 
   /**
@@ -37,7 +37,7 @@ public final class PostgresPort implements AutoCloseable {
   }
 
   PostgresPort(Aurora aurora, Users users, PortSettings settings, int port) throws IOException {
-    shared = Shared.of(aurora, users, settings);
+    shared = PortState.of(aurora, users, settings);
     listener =
         new ClientPort("sql", settings.access(), users)
             .bind(

@@ -31,7 +31,7 @@ final class Startup {
   private static final Pattern OPTION = Pattern.compile("(?:-c *|--)([\\w.-]+)=((?:\\\\.|\\S)*+)");
 
   private final Connection connection;
-  private final Shared shared;
+  private final PortState shared;
   private final ClientLogin login;
   private final Replies replies;
   private final boolean admitted;
@@ -43,7 +43,11 @@ final class Startup {
   private Scram exchange;
 
   Startup(
-      Connection connection, Shared shared, ClientLogin login, Replies replies, boolean admitted) {
+      Connection connection,
+      PortState shared,
+      ClientLogin login,
+      Replies replies,
+      boolean admitted) {
     this.connection = connection;
     this.shared = shared;
     this.login = login;

@@ -29,7 +29,7 @@ import java.util.function.Function;
 /** Carries out the steps of a {@link Session}'s call. Each returns the session's next state. */
 final class Transitions {
   final Database database;
-  final Holdings held;
+  final HeldResources held;
   private final BiConsumer<CompletableFuture<?>, SessionState> resumeAfter;
 
   /** Null between calls. */
@@ -42,7 +42,7 @@ final class Transitions {
   /** {@code resumeAfter} tells a state, on the actor's thread, that a future has completed. */
   Transitions(Database database, BiConsumer<CompletableFuture<?>, SessionState> resumeAfter) {
     this.database = database;
-    this.held = new Holdings(database);
+    this.held = new HeldResources(database);
     this.resumeAfter = resumeAfter;
   }
 
@@ -176,7 +176,7 @@ final class Transitions {
 
   private <T extends Snapshot> SessionState awaitVolume(
       CompletionStage<T> stage, Function<T, SessionState> next) {
-    return await(Holdings.cancellable(stage), next, Snapshot::close);
+    return await(HeldResources.cancellable(stage), next, Snapshot::close);
   }
 
   private <T> SessionState await(

@@ -22,11 +22,11 @@ class ConnectionTest {
   private static final int SEEDS = Integer.getInteger("frames.seeds", 4_000);
 
   private final EchoAurora aurora = new EchoAurora();
-  private Shared shared;
+  private PortState shared;
 
   @BeforeEach
   void open() throws IOException {
-    shared = Shared.of(aurora, new Users(), Ports.settings(""));
+    shared = PortState.of(aurora, new Users(), Ports.settings(""));
   }
 
   private byte[] talk(byte[] sent, Random cuts) {

@@ -76,7 +76,7 @@ public final class PetalServer {
 
   private DiskQueue disk;
   private Server self;
-  private Duties duties;
+  private Assignment assignment;
   private Heartbeat told;
   private List<Address> toldNodes;
   private long ticksSinceDisk;
@@ -193,7 +193,7 @@ public final class PetalServer {
   }
 
   private void onMessage(PetalMessage message) {
-    PetalMap map = duties.map();
+    PetalMap map = assignment.map();
     if (message instanceof PetalMap later) {
       if (later.epoch() > map.epoch() && later.servers().contains(self)) {
         adopt(later);
@@ -203,7 +203,7 @@ public final class PetalServer {
     } else if (message instanceof GetMap ask && ask.known() < map.epoch()) {
       world.network().send(ask.from(), map);
     } else if (epochOf(message) == map.epoch()) {
-      duties.onMessage(message);
+      assignment.onMessage(message);
     } else if (epochOf(message) > map.epoch() && early.size() < EARLY_MESSAGES) {
       early.add(message);
     } else if (message instanceof Request stale) {
@@ -216,7 +216,7 @@ public final class PetalServer {
       world.broadcast(PetalManager.NAME, new HasGeneration(opened.generation()));
       return;
     }
-    duties.end(later);
+    assignment.end(later);
     failure = "";
     disk.enter(later.epoch());
     begin(later);
@@ -244,7 +244,7 @@ public final class PetalServer {
   }
 
   private void begin(PetalMap map) {
-    duties = new Duties(new Epoch(map, self, settings, world, disk, absences, scrubbers));
+    assignment = new Assignment(new Epoch(map, self, settings, world, disk, absences, scrubbers));
     for (int waiting = early.size(); waiting > 0; waiting--) {
       onMessage(early.remove());
     }
@@ -255,8 +255,8 @@ public final class PetalServer {
     if (--managerProblemTicks < 0) {
       managerProblem = "";
     }
-    absences.tick(duties.map());
-    duties.tick();
+    absences.tick(assignment.map());
+    assignment.tick();
     if (ticksSinceDisk++ == 0) {
       disk.read(
           replica -> {
@@ -275,10 +275,13 @@ public final class PetalServer {
   private void beat() {
     if (ticksSinceDisk < HANGS_AFTER * settings.ticks(settings.downAfter())) {
       long used = disk.used(KeyRange.ALL);
-      long epoch = duties.map().epoch() == 0 && used > 0 ? opened.epoch() : duties.map().epoch();
-      tell(new Heartbeat(self, epoch, duties.settled(), duties.unreached(), used, disk.free()));
+      long epoch =
+          assignment.map().epoch() == 0 && used > 0 ? opened.epoch() : assignment.map().epoch();
+      tell(
+          new Heartbeat(
+              self, epoch, assignment.settled(), assignment.unreached(), used, disk.free()));
       watcher.accept(
-          new PetalStatus(duties.state(), duties.map(), used, disk.free(), managerProblem));
+          new PetalStatus(assignment.state(), assignment.map(), used, disk.free(), managerProblem));
     }
   }
 

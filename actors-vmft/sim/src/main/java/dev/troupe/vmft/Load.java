@@ -12,55 +12,55 @@ final class Load {
   private static final int BURST = 900;
 
   private final VmWorld world;
-  private final List<Visitor> all = new ArrayList<>();
+  private final List<SimClient> all = new ArrayList<>();
 
   Load(VmWorld world) {
     this.world = world;
   }
 
-  Visitor connect(String node) {
+  SimClient connect(String node) {
     world.sim.runUntil("a port opens", () -> world.gateway(node).isPresent(), VmWorld.LIMIT);
     return open(node);
   }
 
-  private Visitor open(String node) {
-    Visitor visitor = new Visitor(world, all.size() + 1L, node);
-    all.add(visitor);
-    return visitor;
+  private SimClient open(String node) {
+    SimClient client = new SimClient(world, all.size() + 1L, node);
+    all.add(client);
+    return client;
   }
 
   void step() {
     RandomGenerator random = world.sim.random();
-    List<Visitor> active = all.stream().filter(it -> it.isOpen() && !it.isFinished).toList();
+    List<SimClient> active = all.stream().filter(it -> it.isOpen() && !it.isFinished).toList();
     if (active.size() < AT_ONCE) {
       String node = VmWorld.HOSTS.get(random.nextInt(VmWorld.HOSTS.size()));
       world.gateway(node).ifPresent(port -> open(node).ask(1));
       return;
     }
-    Visitor visitor = active.get(random.nextInt(active.size()));
+    SimClient client = active.get(random.nextInt(active.size()));
     int draw = random.nextInt(400);
     if (draw < 6) {
-      visitor.finish();
+      client.finish();
     } else if (draw < 9) {
-      visitor.reset();
+      client.reset();
     } else {
-      visitor.ask(draw == 9 ? BURST : random.nextInt(1, 4));
+      client.ask(draw == 9 ? BURST : random.nextInt(1, 4));
     }
   }
 
   /** One more request on this connection, and its count. */
-  long visit(Visitor visitor) {
-    visitor.ask(1);
-    world.sim.runUntil("a request is answered", () -> !visitor.isWaiting(), VmWorld.LIMIT);
-    world.require(visitor.isOpen(), "a connection outlasts a takeover", visitor.lastCount);
-    return visitor.lastCount;
+  long visit(SimClient client) {
+    client.ask(1);
+    world.sim.runUntil("a request is answered", () -> !client.isWaiting(), VmWorld.LIMIT);
+    world.require(client.isOpen(), "a connection outlasts a takeover", client.lastCount);
+    return client.lastCount;
   }
 
   /** Runs until all is answered, and demands that the counter has counted each request once. */
   void finish() {
     world.sim.runUntil(
         "every open connection gets its answers",
-        () -> all.stream().noneMatch(Visitor::isWaiting),
+        () -> all.stream().noneMatch(SimClient::isWaiting),
         VmWorld.LIMIT);
     long count = visit(connect("n1"));
     if (world.guest().course().boot() == 1) {
@@ -72,14 +72,14 @@ final class Load {
   }
 
   long broken() {
-    return all.stream().filter(visitor -> visitor.wasClosedByGateway).count();
+    return all.stream().filter(client -> client.wasClosedByGateway).count();
   }
 
   int asked() {
-    return all.stream().mapToInt(visitor -> visitor.asked).sum();
+    return all.stream().mapToInt(client -> client.asked).sum();
   }
 
   int answered() {
-    return all.stream().mapToInt(visitor -> visitor.answered).sum();
+    return all.stream().mapToInt(client -> client.answered).sum();
   }
 }

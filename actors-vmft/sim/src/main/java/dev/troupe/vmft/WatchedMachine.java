@@ -1,9 +1,9 @@
 package dev.troupe.vmft;
 
-import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.ListenerUse;
 import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Nondeterminism;
 import dev.troupe.vmft.machine.Step;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -30,8 +30,8 @@ final class WatchedMachine implements Machine {
   }
 
   @Override
-  public Step run(List<Input> inputs, Chance chance) {
-    Step step = machine.run(inputs, chance);
+  public Step run(List<Input> inputs, Nondeterminism nondeterminism) {
+    Step step = machine.run(inputs, nondeterminism);
     return inputs.stream().anyMatch(crashesAt)
         ? new Step(step.outputs(), new Step.Crashed("a trap"))
         : step;

@@ -35,7 +35,7 @@ class NamedCasesTest {
   private VmWorld world;
   private Sim sim;
   private Load load;
-  private Visitor visitor;
+  private SimClient client;
   private CopyId primary;
   private CopyId backup;
 
@@ -47,8 +47,8 @@ class NamedCasesTest {
     world.runGuest();
     primary = world.guest().pair().primary();
     backup = world.guest().pair().backup().orElseThrow();
-    visitor = load.connect(world.third());
-    assertThat(load.visit(visitor)).isEqualTo(1);
+    client = load.connect(world.third());
+    assertThat(load.visit(client)).isEqualTo(1);
   }
 
   private void begin() {
@@ -82,7 +82,7 @@ class NamedCasesTest {
     sim.runUntil(() -> claimed.size() == 2, VmWorld.LIMIT);
     sim.node(VmWorld.ARBITER).resume();
 
-    assertThat(load.visit(visitor)).isEqualTo(2);
+    assertThat(load.visit(client)).isEqualTo(2);
     world.awaitProtected();
     live.clear();
     sim.runFor(SECOND);
@@ -97,7 +97,7 @@ class NamedCasesTest {
   void aFrozenPrimaryWakesAndHalts_2_3() {
     begin();
     sim.node(primary.node()).pause();
-    assertThat(load.visit(visitor)).isEqualTo(2);
+    assertThat(load.visit(client)).isEqualTo(2);
     world.awaitProtected();
     assertThat(world.liveMachines(primary.node())).isOne();
 
@@ -114,7 +114,7 @@ class NamedCasesTest {
 
     assertThat(putOut).allMatch(packet -> new String(packet.bytes(), UTF_8).startsWith("count=1 "));
 
-    assertThat(load.visit(visitor)).isEqualTo(3);
+    assertThat(load.visit(client)).isEqualTo(3);
     assertThat(world.guest().pair().primary()).isEqualTo(backup);
   }
 
@@ -122,14 +122,14 @@ class NamedCasesTest {
   void withoutTheArbiterBothCopiesWait_2_3() {
     begin();
     sim.node(VmWorld.ARBITER).crash();
-    assertThat(load.visit(visitor)).as("a pair needs no arbiter").isEqualTo(2);
+    assertThat(load.visit(client)).as("a pair needs no arbiter").isEqualTo(2);
     sim.network().cut(primary.node(), backup.node());
-    visitor.ask(1);
+    client.ask(1);
     sim.runFor(SECOND.multipliedBy(2));
-    assertThat(visitor.answered).isEqualTo(2);
+    assertThat(client.answered).isEqualTo(2);
 
     sim.node(VmWorld.ARBITER).restart();
-    assertThat(load.visit(visitor)).isEqualTo(4);
+    assertThat(load.visit(client)).isEqualTo(4);
   }
 
   @Test
@@ -137,16 +137,16 @@ class NamedCasesTest {
     begin();
     long before = world.position(primary.node());
     world.carries = sent -> !(sent.message() instanceof Ack);
-    visitor.ask(1);
+    client.ask(1);
     sim.runFor(Duration.ofMillis(50));
     long between = world.position(primary.node());
-    visitor.ask(1);
+    client.ask(1);
     sim.runFor(Duration.ofMillis(50));
 
     assertThat(between).isStrictlyBetween(before, world.position(primary.node()));
-    assertThat(visitor.answered).isOne();
+    assertThat(client.answered).isOne();
     world.carries = sent -> true;
-    assertThat(load.visit(visitor)).isEqualTo(4);
+    assertThat(load.visit(client)).isEqualTo(4);
     assertThat(world.guest().copies()).containsExactly(primary, backup);
   }
 
@@ -162,9 +162,9 @@ class NamedCasesTest {
           return true;
         };
 
-    assertThat(load.visit(visitor)).isEqualTo(2);
+    assertThat(load.visit(client)).isEqualTo(2);
     assertThat(world.guest().pair().primary()).isEqualTo(backup);
-    assertThat(load.visit(visitor)).isEqualTo(3);
+    assertThat(load.visit(client)).isEqualTo(3);
   }
 
   @Test
@@ -172,11 +172,11 @@ class NamedCasesTest {
     begin(1, "troupe.vm.max-lag = 1h");
     sim.node(backup.node()).slowDown(VmWorld.MACHINES, SECOND);
     for (long count = 2; count <= 5; count++) {
-      assertThat(load.visit(visitor)).isEqualTo(count);
+      assertThat(load.visit(client)).isEqualTo(count);
     }
     sim.node(primary.node()).crash();
 
-    assertThat(load.visit(visitor)).isEqualTo(6);
+    assertThat(load.visit(client)).isEqualTo(6);
   }
 
   @Test
@@ -185,12 +185,12 @@ class NamedCasesTest {
     sim.node(VmWorld.ARBITER).pause();
     sim.node(primary.node()).crash();
     for (int i = 0; i < 140; i++) {
-      visitor.send(Packet.data(1, "x".repeat(16 << 10).getBytes(UTF_8)));
+      client.send(Packet.data(1, "x".repeat(16 << 10).getBytes(UTF_8)));
     }
-    sim.runUntil(() -> visitor.isHeld, SECOND);
+    sim.runUntil(() -> client.isHeld, SECOND);
 
     sim.node(VmWorld.ARBITER).resume();
-    sim.runUntil(() -> !visitor.isHeld, VmWorld.LIMIT);
+    sim.runUntil(() -> !client.isHeld, VmWorld.LIMIT);
   }
 
   @Test
@@ -220,7 +220,7 @@ class NamedCasesTest {
     sim.node(backup.node()).clock().jumpWall(Duration.ofHours(-1));
     sim.node(primary.node()).crash();
 
-    assertThat(load.visit(visitor)).isEqualTo(2); // the judge compares the times
+    assertThat(load.visit(client)).isEqualTo(2); // the judge compares the times
   }
 
   @Test
@@ -232,7 +232,7 @@ class NamedCasesTest {
         VmWorld.LIMIT);
     CopyId next = world.guest().pair().backup().orElseThrow();
     sim.runUntil(() -> world.invariants.stage(next) == Stage.COPYING, VmWorld.LIMIT);
-    assertThat(load.visit(visitor)).isEqualTo(2);
+    assertThat(load.visit(client)).isEqualTo(2);
     sim.node(primary.node()).crash();
     sim.runFor(SECOND);
 
@@ -250,7 +250,7 @@ class NamedCasesTest {
     world.awaitProtected();
 
     assertThat(world.guest().copies()).contains(primary).doesNotContain(backup);
-    assertThat(load.visit(visitor)).isEqualTo(2);
+    assertThat(load.visit(client)).isEqualTo(2);
   }
 
   @Test
@@ -270,19 +270,19 @@ class NamedCasesTest {
     begin(1, "troupe.vm { max-log-bytes = 4 KiB, max-lag = 1h }");
     sim.node(backup.node()).slowDown(VmWorld.MACHINES, SECOND.multipliedBy(5));
     long before = world.status().figures().logBytes();
-    Cancellable asking = sim.every(Duration.ofMillis(5), () -> visitor.ask(1));
+    Cancellable asking = sim.every(Duration.ofMillis(5), () -> client.ask(1));
     sim.runFor(SECOND.multipliedBy(2));
     asking.cancel();
 
     assertThat(world.status().figures().logBytes() - before).isBetween(3_500L, 4_600L);
-    assertThat(visitor.isWaiting()).isTrue();
+    assertThat(client.isWaiting()).isTrue();
   }
 
   private int visitsInASecond() {
     Duration end = sim.now().plus(SECOND);
     int visits = 0;
     for (; sim.now().compareTo(end) < 0; visits++) {
-      load.visit(visitor);
+      load.visit(client);
     }
     return visits;
   }
@@ -293,8 +293,8 @@ class NamedCasesTest {
     sim.runFor(SECOND); // the backup executes the first request
     world.invariants.expectEnd();
     world.crashesGuestAt = input -> input instanceof Input.Received;
-    visitor.ask(1);
-    sim.runUntil(() -> !visitor.isOpen(), VmWorld.LIMIT);
+    client.ask(1);
+    sim.runUntil(() -> !client.isOpen(), VmWorld.LIMIT);
 
     GuestStatus status = world.status();
     assertThat(status.state()).isEqualTo(State.FAILED);
@@ -399,7 +399,7 @@ class NamedCasesTest {
     assertThat(world.status().figures().connections()).isZero();
 
     sim.node(third).resume();
-    sim.runUntil(() -> !visitor.isOpen(), SECOND);
+    sim.runUntil(() -> !client.isOpen(), SECOND);
     assertThat(load.visit(load.connect(third))).isEqualTo(2);
   }
 }

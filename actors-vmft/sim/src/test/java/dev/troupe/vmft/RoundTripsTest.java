@@ -12,9 +12,9 @@ class RoundTripsTest {
     try (VmWorld world = new VmWorld(1, "", "vm-machines.simulated-delay-max = 20us")) {
       Load load = new Load(world);
       world.runGuest();
-      List<Visitor> visitors = VmWorld.HOSTS.stream().map(load::connect).toList();
+      List<SimClient> clients = VmWorld.HOSTS.stream().map(load::connect).toList();
       RoundTrips trips = new RoundTrips(world.sim, "VM FT");
-      trips.countAtPort("request", i -> load.visit(visitors.get(i % visitors.size())));
+      trips.countAtPort("request", i -> load.visit(clients.get(i % clients.size())));
       trips.check();
     }
   }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A deterministic machine (§2.1): equal states, inputs and answers of {@link Chance} give equal
- * outputs and states. Its state is its pages and its registers. One thread at a time may call it,
- * except for {@link #halt}.
+ * A deterministic machine (§2.1): equal states, inputs and answers of {@link Nondeterminism} give
+ * equal outputs and states. Its state is its pages and its registers. One thread at a time may call
+ * it, except for {@link #halt}.
  */
 @InternalApi
 public interface Machine {
@@ -28,10 +28,10 @@ public interface Machine {
   /**
    * Takes the inputs, and runs until the guest would block, has ended or has had its share of
    * system calls. It may be called at any time and without inputs, also before a timer is due.
-   * Inputs for a connection that the guest has closed are ignored. What {@code chance} throws
-   * passes through, and leaves the machine useless.
+   * Inputs for a connection that the guest has closed are ignored. What {@code nondeterminism}
+   * throws passes through, and leaves the machine useless.
    */
-  Step run(List<Input> inputs, Chance chance);
+  Step run(List<Input> inputs, Nondeterminism nondeterminism);
 
   /** The system calls so far, which stand in for the paper's count of instructions. */
   long position();

@@ -10,7 +10,7 @@ public record Step(List<Output> outputs, Outcome outcome) {
   public sealed interface Outcome {}
 
   /**
-   * The guest waits for an input, or until {@link Chance#clock} shows this time.
+   * The guest waits for an input, or until {@link Nondeterminism#clock} shows this time.
    *
    * @param wakeAt {@link #AT_ONCE} if it has only had its share, {@link #NEVER} without a timer
    */

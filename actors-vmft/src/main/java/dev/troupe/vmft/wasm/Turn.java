@@ -1,6 +1,6 @@
 package dev.troupe.vmft.wasm;
 
-import dev.troupe.vmft.machine.Chance;
+import dev.troupe.vmft.machine.Nondeterminism;
 import dev.troupe.vmft.machine.Output;
 import dev.troupe.vmft.machine.Step;
 import java.util.ArrayList;
@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
  * One run of a machine: what it has put out, and whether it has had its share. The share depends
  * only on the calls and on logged readings of the clock, so both copies pause at the same call.
  */
-final class Turn implements Chance {
+final class Turn implements Nondeterminism {
   private static final int SHARE_OF_CALLS = 4096;
   private static final int BYTES_PER_CALL = 256;
   private static final long SHARE_OF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Carries what the protocol's {@link Chance} has thrown past the handler of traps. */
+  /** Carries what the protocol's {@link Nondeterminism} has thrown past the handler of traps. */
   static final class ChanceFailed extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -28,13 +28,13 @@ final class Turn implements Chance {
   final List<Output> outputs = new ArrayList<>();
   long wakeAt = Step.Waiting.AT_ONCE;
 
-  private final Chance chance;
+  private final Nondeterminism nondeterminism;
   private long calls;
   private long firstReading = -1;
   private boolean late;
 
-  Turn(Chance chance) {
-    this.chance = chance;
+  Turn(Nondeterminism nondeterminism) {
+    this.nondeterminism = nondeterminism;
   }
 
   /** Counts a system call, and tells whether the guest should pause before it. */
@@ -53,7 +53,7 @@ final class Turn implements Chance {
   @Override
   public long clock() {
     try {
-      long reading = chance.clock();
+      long reading = nondeterminism.clock();
       firstReading = firstReading < 0 ? reading : firstReading;
       late = reading - firstReading > SHARE_OF_NANOS;
       return reading;
@@ -65,7 +65,7 @@ final class Turn implements Chance {
   @Override
   public byte[] random(int count) {
     try {
-      return chance.random(count);
+      return nondeterminism.random(count);
     } catch (RuntimeException e) {
       throw new ChanceFailed(e);
     }

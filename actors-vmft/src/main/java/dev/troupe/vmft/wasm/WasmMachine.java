@@ -1,9 +1,9 @@
 package dev.troupe.vmft.wasm;
 
-import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.ListenerUse;
 import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Nondeterminism;
 import dev.troupe.vmft.machine.Registers;
 import dev.troupe.vmft.machine.Step;
 import java.io.ByteArrayInputStream;
@@ -48,11 +48,11 @@ final class WasmMachine implements Machine {
   }
 
   @Override
-  public Step run(List<Input> inputs, Chance chance) {
+  public Step run(List<Input> inputs, Nondeterminism nondeterminism) {
     if (end != null) {
       return new Step(List.of(), end);
     }
-    turn = new Turn(chance);
+    turn = new Turn(nondeterminism);
     inputs.forEach(input -> sockets.take(input, turn));
     Step.Outcome outcome = execute();
     hasWaited |= turn.wakeAt != Step.Waiting.AT_ONCE;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Nondeterminism;
 import dev.troupe.vmft.machine.Output;
 import dev.troupe.vmft.machine.Program;
 import dev.troupe.vmft.machine.Step;
@@ -88,8 +88,8 @@ final class Driven {
     return taken;
   }
 
-  Chance recording(Deque<Result> log) {
-    return new Chance() {
+  Nondeterminism recording(Deque<Result> log) {
+    return new Nondeterminism() {
       @Override
       public long clock() {
         log.add(new Result(machine.position(), now));
@@ -112,8 +112,8 @@ final class Driven {
     return machine.run(List.of(), recording(new ArrayDeque<>())).outcome();
   }
 
-  private static Chance replaying(Machine backup, Deque<Result> log) {
-    return new Chance() {
+  private static Nondeterminism replaying(Machine backup, Deque<Result> log) {
+    return new Nondeterminism() {
       @Override
       public long clock() {
         return (Long) next();

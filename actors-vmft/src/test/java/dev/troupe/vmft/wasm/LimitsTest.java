@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Nondeterminism;
 import dev.troupe.vmft.machine.Program;
 import dev.troupe.vmft.machine.Step;
 import java.time.Duration;
@@ -110,8 +110,8 @@ class LimitsTest {
         Texts.loader()
             .load(starting("(drop (call $random_get (i32.const 0) (i32.const 1))) (loop (br 0))"))
             .boot(List.of(), List.of());
-    Chance halting =
-        new Chance() {
+    Nondeterminism halting =
+        new Nondeterminism() {
           @Override
           public long clock() {
             throw new AssertionError();

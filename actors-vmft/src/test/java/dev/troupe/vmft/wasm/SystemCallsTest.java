@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Input;
+import dev.troupe.vmft.machine.Nondeterminism;
 import dev.troupe.vmft.machine.Step;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -245,8 +245,8 @@ class SystemCallsTest {
   @Test
   void whatTheLogThrowsIsNotTheGuestsCrash() {
     RuntimeException diverged = new IllegalStateException();
-    Chance failing =
-        new Chance() {
+    Nondeterminism failing =
+        new Nondeterminism() {
           @Override
           public long clock() {
             throw diverged;

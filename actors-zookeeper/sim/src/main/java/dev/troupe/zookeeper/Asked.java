@@ -27,6 +27,6 @@ final class Asked {
 
   @Override
   public String toString() {
-    return "#" + xid + " " + Phrases.of(request);
+    return "#" + xid + " " + TraceText.of(request);
   }
 }

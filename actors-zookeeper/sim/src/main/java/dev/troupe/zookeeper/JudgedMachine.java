@@ -64,7 +64,7 @@ final class JudgedMachine implements StateMachine {
 
   /** Raft would only stop this member, which the others can hide. */
   private RuntimeException found(RuntimeException thrown) {
-    ensemble.stage.sim.found("a state machine throws nothing", member + ": " + thrown);
+    ensemble.world.sim.found("a state machine throws nothing", member + ": " + thrown);
     return thrown;
   }
 
@@ -78,14 +78,14 @@ final class JudgedMachine implements StateMachine {
 
   @Override
   public void restore(InputStream in) throws IOException {
-    ensemble.stage.count(fresh ? Reached.SNAPSHOTS_LOADED : Reached.SNAPSHOTS_INSTALLED);
+    ensemble.world.count(fresh ? Reached.SNAPSHOTS_LOADED : Reached.SNAPSHOTS_INSTALLED);
     machine.restore(in);
     compareTrees();
   }
 
   @Override
   public Capture capture() {
-    ensemble.stage.count(Reached.SNAPSHOTS_TAKEN);
+    ensemble.world.count(Reached.SNAPSHOTS_TAKEN);
     return machine.capture();
   }
 

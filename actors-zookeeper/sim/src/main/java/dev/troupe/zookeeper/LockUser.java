@@ -15,7 +15,7 @@ final class LockUser implements SimClient.Listener {
 
   private static final String LOCK = "/lock";
 
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final SimClient client;
   private final List<Holding> holdings;
 
@@ -25,8 +25,8 @@ final class LockUser implements SimClient.Listener {
   private String ahead;
   private long granted;
 
-  LockUser(Stage stage, SimClient client, List<Holding> holdings) {
-    this.stage = stage;
+  LockUser(ZooKeeperWorld world, SimClient client, List<Holding> holdings) {
+    this.world = world;
     this.client = client;
     this.holdings = holdings;
   }
@@ -38,7 +38,7 @@ final class LockUser implements SimClient.Listener {
       giveUp();
     } else if (!wanted) {
       wanted = true;
-      asked = stage.now();
+      asked = world.now();
       client.ask(Workload.create(LOCK, "", CreateMode.CONTAINER, -1, false));
       client.ask(
           Workload.create(LOCK + "/l-", client.name, CreateMode.EPHEMERAL_SEQUENTIAL, -1, true),
@@ -66,11 +66,11 @@ final class LockUser implements SimClient.Listener {
             ? names.names().stream().map(name -> LOCK + "/" + name).sorted().toList()
             : List.of();
     int place = queue.indexOf(own.path());
-    stage.require(
+    world.require(
         place >= 0, "an ephemeral is there while its client is answered", () -> own.path());
     if (place == 0) {
-      granted = stage.now();
-      stage.count(Reached.LOCKS_GRANTED);
+      granted = world.now();
+      world.count(Reached.LOCKS_GRANTED);
     } else if (place > 0) {
       String path = queue.get(place - 1);
       client.ask(
@@ -109,7 +109,7 @@ final class LockUser implements SimClient.Listener {
 
   void giveUp() {
     if (granted > 0) {
-      long until = Math.min(stage.now(), client.believedUntil());
+      long until = Math.min(world.now(), client.believedUntil());
       holdings.add(new Holding(client, asked, granted, own.stat().czxid(), until));
     }
     wanted = false;
@@ -127,6 +127,6 @@ final class LockUser implements SimClient.Listener {
           .ok(new LockJudge.Grant(held.token(), until), held.granted());
     }
     LockJudge.violation(history)
-        .ifPresent(what -> ensemble.stage.sim.found("one holder, and tokens that rise", what));
+        .ifPresent(what -> ensemble.world.sim.found("one holder, and tokens that rise", what));
   }
 }

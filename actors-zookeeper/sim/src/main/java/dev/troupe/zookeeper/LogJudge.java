@@ -18,7 +18,7 @@ import java.util.Optional;
  * sent and before it is answered.
  */
 final class LogJudge {
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final Timeline timeline;
   private final SessionJudge sessions;
 
@@ -29,8 +29,8 @@ final class LogJudge {
   private final Map<Map.Entry<Origin, Long>, List<byte[]>> pieces = new HashMap<>();
   private final Map<SimLink, Long> executed = new HashMap<>();
 
-  LogJudge(Stage stage, Timeline timeline, SessionJudge sessions) {
-    this.stage = stage;
+  LogJudge(ZooKeeperWorld world, Timeline timeline, SessionJudge sessions) {
+    this.world = world;
     this.timeline = timeline;
     this.sessions = sessions;
   }
@@ -40,7 +40,7 @@ final class LogJudge {
   }
 
   void proposed(byte[] command) {
-    proposedAt.putIfAbsent(ByteBuffer.wrap(command), stage.now());
+    proposedAt.putIfAbsent(ByteBuffer.wrap(command), world.now());
   }
 
   /** A member's log time has reached this millisecond. */
@@ -57,7 +57,7 @@ final class LogJudge {
       timeline.add(next);
     }
     long due = timeline.newest().nextDue();
-    stage.require(
+    world.require(
         due > time,
         "containers and TTL nodes go when they are due",
         () -> "one is there " + (time - due) + " ms after its time");
@@ -74,7 +74,7 @@ final class LogJudge {
       TreeModel next = timeline.newest().next(step.tree().zxid(), time);
       sessions.expired(session);
       next.end(session);
-      stage.countIf(!next.events.isEmpty(), Reached.EPHEMERALS_ENDED);
+      world.countIf(!next.events.isEmpty(), Reached.EPHEMERALS_ENDED);
       timeline.add(next);
     }
     sessions.requireNoneOverdue();
@@ -82,12 +82,12 @@ final class LogJudge {
 
   private void reap(TreeModel next, String path, long time) {
     ModelNode node = next.nodes.get(path);
-    if (stage.require(
+    if (world.require(
         node != null && node.due() <= time,
         "containers and TTL nodes do not go before they are due",
         () -> path + " goes at zxid " + next.zxid)) {
       boolean container = node.made.mode() == Request.CreateMode.CONTAINER;
-      stage.count(container ? Reached.CONTAINERS_REMOVED : Reached.TTL_NODES_REMOVED);
+      world.count(container ? Reached.CONTAINERS_REMOVED : Reached.TTL_NODES_REMOVED);
       next.delete(path);
     }
   }
@@ -122,7 +122,7 @@ final class LogJudge {
       if (step.cause() instanceof Applied.Answered) {
         execute(link, written.write(), timeline.newest().next(step.tree().zxid(), time), proposed);
       } else {
-        stage.countIf(!sessions.isNewest(link), Reached.WRITES_OF_OLD_CONNECTIONS);
+        world.countIf(!sessions.isNewest(link), Reached.WRITES_OF_OLD_CONNECTIONS);
       }
     }
   }
@@ -134,7 +134,7 @@ final class LogJudge {
     known.add(piece.bytes());
     boolean whole = piece.last() && known.size() == piece.number() + 1;
     boolean answered = steps.stream().anyMatch(step -> step.cause() instanceof Applied.Answered);
-    stage.require(
+    world.require(
         whole || !answered,
         "a write in pieces is executed only when all are in the log",
         () -> "piece " + piece.number() + " of " + byOrigin.get(piece.origin()) + " is answered");
@@ -143,11 +143,11 @@ final class LogJudge {
     }
     SimLink link = byOrigin.get(piece.origin());
     boolean next = executed.getOrDefault(link, 0L) + 1 == piece.sequence();
-    stage.require(
+    world.require(
         answered || !next || !sessions.isNewest(link),
         "a write whose pieces are all in the log is executed",
         () -> "write " + piece.sequence() + " of " + link + " is not");
-    stage.countIf(answered, Reached.WRITES_IN_PIECES);
+    world.countIf(answered, Reached.WRITES_IN_PIECES);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     known.forEach(bytes::writeBytes);
     return Optional.of(ZooKeeperKryo.CODEC.fromBytes(bytes.toByteArray()));
@@ -155,10 +155,10 @@ final class LogJudge {
 
   private void execute(SimLink link, Request.Write write, TreeModel next, long proposed) {
     Asked asked = link.unexecuted.poll();
-    if (!stage.require(
-        asked != null && Phrases.of(asked.request).equals(Phrases.of(write)),
+    if (!world.require(
+        asked != null && TraceText.of(asked.request).equals(TraceText.of(write)),
         "the executed writes of a connection are a prefix of those sent",
-        () -> link + " has executed " + Phrases.of(write) + " in the place of " + asked)) {
+        () -> link + " has executed " + TraceText.of(write) + " in the place of " + asked)) {
       return;
     }
     executed.merge(link, 1L, Long::sum);
@@ -169,20 +169,20 @@ final class LogJudge {
     if (!refused) {
       timeline.add(next);
     }
-    stage.sim.trace("EXECUTED " + link + " #" + asked.xid + " at zxid " + next.zxid);
-    stage.count(refused ? Reached.WRITES_REFUSED : Reached.WRITES_EXECUTED);
+    world.sim.trace("EXECUTED " + link + " #" + asked.xid + " at zxid " + next.zxid);
+    world.count(refused ? Reached.WRITES_REFUSED : Reached.WRITES_EXECUTED);
     if (write instanceof Request.Multi) {
-      stage.countIf(
+      world.countIf(
           !next.events.isEmpty(), refused ? Reached.MULTIS_UNDONE : Reached.MULTIS_EXECUTED);
     } else if (write instanceof Request.Create create) {
-      stage.countIf(!refused && create.mode().isSequential(), Reached.SEQUENTIAL_CREATES);
+      world.countIf(!refused && create.mode().isSequential(), Reached.SEQUENTIAL_CREATES);
     }
   }
 
   private boolean isFirst(String member, String place, List<Applied> steps) {
     List<String> outcome = steps.stream().map(LogJudge::inWords).toList();
     List<String> first = outcomes.putIfAbsent(place, outcome);
-    stage.require(
+    world.require(
         first == null || first.equals(outcome),
         "all members make the same of the log",
         () -> member + " makes " + outcome + " of " + place + ", and another " + first);

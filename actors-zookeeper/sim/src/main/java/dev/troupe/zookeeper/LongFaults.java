@@ -10,32 +10,32 @@ import org.apache.pekko.actor.Cancellable;
 final class LongFaults {
   private static final String APPLYING = "troupe.raft.apply-dispatcher";
 
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final Cancellable strikes;
   private long busyUntil;
 
-  LongFaults(Stage stage) {
-    this.stage = stage;
-    this.strikes = stage.sim.events("long", Duration.ofMillis(1_100), this::strike);
+  LongFaults(ZooKeeperWorld world) {
+    this.world = world;
+    this.strikes = world.sim.events("long", Duration.ofMillis(1_100), this::strike);
   }
 
   private void strike() {
-    SimNode victim = stage.sim.anyNode();
-    if (stage.now() < busyUntil) {
+    SimNode victim = world.sim.anyNode();
+    if (world.now() < busyUntil) {
       lag(victim);
       return;
     }
-    long lasting = stage.between(1_000, 5_000);
-    busyUntil = stage.now() + lasting;
-    if (stage.disksStall && stage.oneIn(2)) {
-      stage.sim.nodes().stream().filter(node -> node != victim).forEach(n -> stall(n, lasting));
+    long lasting = world.between(1_000, 5_000);
+    busyUntil = world.now() + lasting;
+    if (world.disksStall && world.oneIn(2)) {
+      world.sim.nodes().stream().filter(node -> node != victim).forEach(n -> stall(n, lasting));
       return;
     }
-    switch (stage.below(stage.weather == Stage.Weather.STORM ? 8 : 10)) {
+    switch (world.below(world.faultMix == ZooKeeperWorld.FaultMix.STORM ? 8 : 10)) {
       case 0 -> last(victim::pause, lasting, victim::resume);
       case 1 -> last(victim::crash, lasting, victim::restart);
-      case 2 -> stage.members.forEach(member -> isolate(member, lasting));
-      case 3 -> victim.pauseMidway(stage.below(30), Duration.ofNanos(lasting));
+      case 2 -> world.members.forEach(member -> isolate(member, lasting));
+      case 3 -> victim.pauseMidway(world.below(30), Duration.ofNanos(lasting));
       case 4 -> clog(victim.name(), lasting / 2);
       case 8, 9 -> freezeAll(lasting);
       default -> isolate(victim.name(), lasting);
@@ -44,21 +44,21 @@ final class LongFaults {
 
   /** As on one stalled host: the leader may stay, so that only log time shows the outage. */
   private void freezeAll(long lasting) {
-    stage.sim.nodes().forEach(node -> last(node::pause, lasting, node::resume));
+    world.sim.nodes().forEach(node -> last(node::pause, lasting, node::resume));
   }
 
   /** The member goes on answering heartbeats, but takes no entry, or only after a long time. */
   private void stall(SimNode node, long lasting) {
     SimDisk disk = node.disk();
-    Duration sync = Duration.ofNanos(stage.between(300, 2_500));
-    last(stage.oneIn(2) ? () -> disk.full(true) : () -> disk.slow(sync, sync), lasting, disk::heal);
+    Duration sync = Duration.ofNanos(world.between(300, 2_500));
+    last(world.oneIn(2) ? () -> disk.full(true) : () -> disk.slow(sync, sync), lasting, disk::heal);
   }
 
   /** Its state machine falls behind its log. */
   private void lag(SimNode victim) {
     last(
-        () -> victim.slowDown(APPLYING, Duration.ofNanos(stage.between(5, 120))),
-        stage.between(300, 2_000),
+        () -> victim.slowDown(APPLYING, Duration.ofNanos(world.between(5, 120))),
+        world.between(300, 2_000),
         () -> victim.slowDown(APPLYING, Duration.ZERO));
   }
 
@@ -66,9 +66,9 @@ final class LongFaults {
   private void isolate(String member, long lasting) {
     for (String other : othersThan(member)) {
       last(
-          () -> stage.sim.network().cut(member, other),
+          () -> world.sim.network().cut(member, other),
           lasting,
-          () -> stage.sim.network().join(member, other));
+          () -> world.sim.network().join(member, other));
     }
   }
 
@@ -76,23 +76,23 @@ final class LongFaults {
   private void clog(String member, long lasting) {
     for (String other : othersThan(member)) {
       last(
-          () -> stage.sim.network().clog(member, other),
+          () -> world.sim.network().clog(member, other),
           lasting,
-          () -> stage.sim.network().unclog(member, other));
+          () -> world.sim.network().unclog(member, other));
     }
   }
 
   private List<String> othersThan(String member) {
-    return stage.members.stream().filter(other -> !other.equals(member)).toList();
+    return world.members.stream().filter(other -> !other.equals(member)).toList();
   }
 
   private void last(Runnable fault, long nanos, Runnable end) {
     fault.run();
-    stage.after(nanos, end);
+    world.after(nanos, end);
   }
 
   void stop() {
     strikes.cancel();
-    stage.sim.heal();
+    world.sim.heal();
   }
 }

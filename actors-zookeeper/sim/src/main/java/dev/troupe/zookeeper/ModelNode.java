@@ -69,8 +69,8 @@ final class ModelNode {
       case TTL, TTL_SEQUENTIAL -> mtime + made.ttl();
       case CONTAINER ->
           childrenMade == 0
-              ? ctime + Stage.CONTAINER_UNUSED_MILLIS
-              : ptime + Stage.CONTAINER_EMPTY_MILLIS;
+              ? ctime + ZooKeeperWorld.CONTAINER_UNUSED_MILLIS
+              : ptime + ZooKeeperWorld.CONTAINER_EMPTY_MILLIS;
       default -> Long.MAX_VALUE;
     };
   }

@@ -50,24 +50,24 @@ final class Registers {
     }
   }
 
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final History history = new History();
 
-  Registers(Stage stage) {
-    this.stage = stage;
+  Registers(ZooKeeperWorld world) {
+    this.world = world;
   }
 
   /** Reads one. A client that may write then makes it, or changes it. */
   void use(SimClient client, boolean writes) {
-    String path = stage.anyOf(PATHS);
-    History.Operation get = history.invoke(client.name, path, new Get(), stage.now());
-    if (!stage.linearizableReads) {
+    String path = world.anyOf(PATHS);
+    History.Operation get = history.invoke(client.name, path, new Get(), world.now());
+    if (!world.linearizableReads) {
       client.ask(new Request.Sync(path));
     }
     client.ask(
         new Request.GetData(path, false),
         response -> {
-          get.ok(outputOf(response), stage.now());
+          get.ok(outputOf(response), world.now());
           if (writes) {
             write(client, path, response);
           }
@@ -79,17 +79,17 @@ final class Registers {
     Object input = new Make(text);
     Request request = Workload.create(path, text, Request.CreateMode.PERSISTENT, -1, true);
     if (read instanceof Response.Data data) {
-      int version = stage.oneIn(4) ? -1 : data.stat().version();
+      int version = world.oneIn(4) ? -1 : data.stat().version();
       input = new Put(text, version);
-      request = new Request.SetData(path, Phrases.bytes(text), version);
+      request = new Request.SetData(path, TraceText.bytes(text), version);
     }
-    History.Operation write = history.invoke(client.name, path, input, stage.now());
-    client.ask(request, response -> write.ok(outputOf(response), stage.now()));
+    History.Operation write = history.invoke(client.name, path, input, world.now());
+    client.ask(request, response -> write.ok(outputOf(response), world.now()));
   }
 
   private static Object outputOf(Response response) {
     if (response instanceof Response.Data data) {
-      return new Value(Phrases.text(data.data()), data.stat().version());
+      return new Value(TraceText.text(data.data()), data.stat().version());
     } else if (response instanceof Response.Status status) {
       return status.stat().version();
     } else if (response instanceof Response.Created created) {
@@ -100,6 +100,6 @@ final class Registers {
 
   void judge() {
     Linearizability.violation(history, new Rules())
-        .ifPresent(example -> stage.sim.found("registers are linearizable", example));
+        .ifPresent(example -> world.sim.found("registers are linearizable", example));
   }
 }

@@ -3,7 +3,7 @@ package dev.troupe.zookeeper;
 import java.util.Collection;
 
 /** Judges each reply that a client gets: its place in the order, its zxid and what it says. */
-record ReplyJudge(Stage stage, Timeline timeline) {
+record ReplyJudge(ZooKeeperWorld world, Timeline timeline) {
   /**
    * Returns whether the reply is right.
    *
@@ -13,11 +13,11 @@ record ReplyJudge(Stage stage, Timeline timeline) {
    */
   boolean judge(SimLink link, Asked asked, Reply reply, long seen, Collection<Asked> behind) {
     boolean placed =
-        stage.require(
+        world.require(
                 asked != null && asked.xid == reply.xid(),
                 "replies come in the order of the requests",
                 () -> link + " has the reply to #" + reply.xid() + " in the place of " + asked)
-            && stage.require(
+            && world.require(
                 reply.zxid() >= seen && timeline.at(reply.zxid()) != null,
                 "no session reads back in time",
                 () -> link + " " + asked + " shows zxid " + reply.zxid() + " after " + seen);
@@ -35,7 +35,7 @@ record ReplyJudge(Stage stage, Timeline timeline) {
   }
 
   private boolean write(SimLink link, Asked asked, Reply reply) {
-    return stage.require(
+    return world.require(
             asked.outcome != null && asked.zxid == reply.zxid(),
             "a write is answered when it is executed, and with its zxid",
             () -> link + " " + asked + " has zxid " + reply.zxid() + ", not " + asked.zxid)
@@ -44,12 +44,12 @@ record ReplyJudge(Stage stage, Timeline timeline) {
 
   private boolean isRecent(SimLink link, Asked asked, Reply reply) {
     boolean sync = asked.request instanceof Request.Sync;
-    if (!sync && !stage.linearizableReads) {
-      stage.countIf(reply.zxid() < asked.committed, Reached.READS_BEHIND_THE_GROUP);
+    if (!sync && !world.linearizableReads) {
+      world.countIf(reply.zxid() < asked.committed, Reached.READS_BEHIND_THE_GROUP);
       return true;
     }
-    stage.count(sync ? Reached.SYNCS : Reached.LINEARIZABLE_READS);
-    return stage.require(
+    world.count(sync ? Reached.SYNCS : Reached.LINEARIZABLE_READS);
+    return world.require(
         reply.zxid() >= asked.committed,
         "a sync or a linearizable read shows all that was committed before it",
         () -> link + " " + asked + " shows zxid " + reply.zxid() + ", not " + asked.committed);
@@ -58,8 +58,8 @@ record ReplyJudge(Stage stage, Timeline timeline) {
   private boolean lacksLaterWrites(SimLink link, Asked read, Reply reply, Collection<Asked> later) {
     for (Asked write : later) {
       if (write.outcome != null && !TreeModel.isRefusal(write.outcome)) {
-        stage.count(Reached.READS_BEFORE_A_PIPELINED_WRITE);
-        return stage.require(
+        world.count(Reached.READS_BEFORE_A_PIPELINED_WRITE);
+        return world.require(
             reply.zxid() < write.zxid,
             "a read does not see the write behind it",
             () -> link + " " + read + " sees " + write);
@@ -69,10 +69,10 @@ record ReplyJudge(Stage stage, Timeline timeline) {
   }
 
   private boolean says(Response right, String rule, SimLink link, Asked asked, Reply reply) {
-    String said = Phrases.of(reply.response());
-    return stage.require(
-        said.equals(Phrases.of(right)),
+    String said = TraceText.of(reply.response());
+    return world.require(
+        said.equals(TraceText.of(right)),
         rule,
-        () -> link + " " + asked + " is answered with " + said + ", not " + Phrases.of(right));
+        () -> link + " " + asked + " is answered with " + said + ", not " + TraceText.of(right));
   }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.zookeeper;
 
-import static dev.troupe.zookeeper.Stage.MILLI;
+import static dev.troupe.zookeeper.ZooKeeperWorld.MILLI;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +66,7 @@ final class SessionJudge {
 
   private record Outage(long from, long to) {}
 
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final Map<Long, Life> all = new HashMap<>();
   private final Map<Long, Life> living = new LinkedHashMap<>();
   private final List<Outage> outages = new ArrayList<>();
@@ -74,8 +74,8 @@ final class SessionJudge {
   private long lastTick;
   private long lastCommit;
 
-  SessionJudge(Stage stage) {
-    this.stage = stage;
+  SessionJudge(ZooKeeperWorld world) {
+    this.world = world;
   }
 
   boolean lives(long session) {
@@ -96,7 +96,7 @@ final class SessionJudge {
    * the timeout, and a slow member's lease lasts 3.7 % of it longer.
    */
   long allowanceForDrift(long timeout) {
-    return stage.weather == Stage.Weather.STORM ? timeout / 12 : 0;
+    return world.faultMix == ZooKeeperWorld.FaultMix.STORM ? timeout / 12 : 0;
   }
 
   /** Each member says so, and each of its lives. */
@@ -122,25 +122,25 @@ final class SessionJudge {
 
   void advanceTo(long millis) {
     logTime = millis * MILLI;
-    if (stage.now() - lastCommit > PATIENCE) {
-      outages.add(new Outage(lastCommit + PATIENCE, stage.now()));
+    if (world.now() - lastCommit > PATIENCE) {
+      outages.add(new Outage(lastCommit + PATIENCE, world.now()));
     }
-    lastCommit = stage.now();
+    lastCommit = world.now();
   }
 
   void attached(SimLink link, long session, long proposed) {
     long wanted = link.handshake.session();
     if (wanted == 0) {
-      stage.require(!all.containsKey(session), "a session's number is new", link::toString);
+      world.require(!all.containsKey(session), "a session's number is new", link::toString);
       lastTick = noneLives() ? logTime : lastTick; // none was due
       all.put(session, new Life(session, link.handshake.timeoutMillis() * MILLI));
       living.put(session, all.get(session));
-    } else if (stage.require(
+    } else if (world.require(
         wanted == session && lives(session), "an ended session stays so", link::toString)) {
       Life life = living.get(session);
-      stage.count(Reached.SESSIONS_MOVED);
-      stage.countIf(
-          outagesSince(life.renewed) > 0 && stage.now() - life.renewed > life.timeout,
+      world.count(Reached.SESSIONS_MOVED);
+      world.countIf(
+          outagesSince(life.renewed) > 0 && world.now() - life.renewed > life.timeout,
           Reached.SESSIONS_THAT_OUTLIVED_AN_OUTAGE);
     } else {
       return;
@@ -161,25 +161,25 @@ final class SessionJudge {
 
   void wrote(SimLink link, Request.Write write, long proposed) {
     Life life = living.get(link.session);
-    if (!stage.require(life != null, "an ended session writes nothing", link::toString)) {
+    if (!world.require(life != null, "an ended session writes nothing", link::toString)) {
       return;
     }
-    stage.require(
+    world.require(
         link.number >= life.lastWriter && life.link == link,
         "no write of an old connection follows a newer connection",
-        () -> link + " executes " + Phrases.of(write) + " behind " + life.link);
+        () -> link + " executes " + TraceText.of(write) + " behind " + life.link);
     life.lastWriter = link.number;
     renewed(link.session, proposed);
     if (write instanceof Request.CloseSession) {
       living.remove(link.session);
-      stage.count(Reached.SESSIONS_CLOSED);
+      world.count(Reached.SESSIONS_CLOSED);
     }
   }
 
   /** A request has reached the member. */
   void heard(SimLink link) {
     if (isNewest(link)) {
-      living.get(link.session).heard.add(stage.now());
+      living.get(link.session).heard.add(world.now());
     }
   }
 
@@ -194,10 +194,10 @@ final class SessionJudge {
 
   /** A member ends a connection that its client still wants. */
   void dropped(SimLink link) {
-    if (stage.weather == Stage.Weather.CALM && isNewest(link)) {
+    if (world.faultMix == ZooKeeperWorld.FaultMix.CALM && isNewest(link)) {
       Life life = living.get(link.session);
-      stage.require(
-          stage.now() - life.heard.last() > life.timeout,
+      world.require(
+          world.now() - life.heard.last() > life.timeout,
           "a member that is well keeps the connection of a client that is well",
           link::toString);
     }
@@ -205,24 +205,24 @@ final class SessionJudge {
 
   void expired(long session) {
     Life life = living.remove(session);
-    if (!stage.require(life != null, "a session ends once", () -> "session " + session)) {
+    if (!world.require(life != null, "a session ends once", () -> "session " + session)) {
       return;
     }
-    stage.sim.trace("EXPIRED the session of " + life.link);
-    stage.count(Reached.SESSIONS_EXPIRED);
-    life.expired = stage.now();
+    world.sim.trace("EXPIRED the session of " + life.link);
+    world.count(Reached.SESSIONS_EXPIRED);
+    life.expired = world.now();
     long inLog = logTime - life.renewedInLog;
-    stage.require(
+    world.require(
         inLog >= life.timeout,
         "a session has its whole timeout, and anew after a gap or an election",
         () -> life + " ends after " + inLog / MILLI + " ms of log time");
     long served = life.expired - life.renewed - outagesSince(life.renewed);
-    stage.require(
+    world.require(
         served >= life.timeout - allowanceForDrift(life.timeout),
         "no session ends because the group did not serve",
         () -> life + " ends after " + served / MILLI + " ms in which the group served");
     requireNoFalseBelief(life);
-    if (stage.weather == Stage.Weather.CALM) {
+    if (world.faultMix == ZooKeeperWorld.FaultMix.CALM) {
       requireExactEnd(life);
     }
   }
@@ -231,7 +231,7 @@ final class SessionJudge {
     // One that lives must outlast the belief also if the group never hears of it again.
     long end = lives(life.id) ? life.renewed + life.timeout : life.expired;
     long tooLong = life.believedUntil - end;
-    stage.require(
+    world.require(
         tooLong <= allowanceForDrift(life.timeout),
         "a client believes itself connected only while its session lives",
         () -> life + " may end " + tooLong / MILLI + " ms before its client gives up");
@@ -241,11 +241,11 @@ final class SessionJudge {
   private void requireExactEnd(Life life) {
     Long heard = life.heard.floor(life.expired - PASSING_ON);
     long silence = life.expired - (heard == null ? life.heard.first() : heard);
-    stage.require(
+    world.require(
         silence >= life.timeout,
         "no session ends earlier than its timeout after its client was last heard",
         () -> life + " ends after a silence of " + silence / MILLI + " ms");
-    stage.require(
+    world.require(
         silence <= life.timeout * 4 / 3 + 2 * PASSING_ON,
         "a silent client's session ends",
         () -> life + " ends after a silence of " + silence / MILLI + " ms");
@@ -254,7 +254,7 @@ final class SessionJudge {
   void requireNoneOverdue() {
     for (Life life : living.values()) {
       long inLog = logTime - life.renewedInLog;
-      stage.require(
+      world.require(
           inLog - life.excused <= life.timeout * 9 / 8 + LATENESS,
           "a silent client's session ends",
           () -> life + " lives after " + inLog / MILLI + " ms of log time");

@@ -1,6 +1,6 @@
 package dev.troupe.zookeeper;
 
-import static dev.troupe.zookeeper.Stage.MILLI;
+import static dev.troupe.zookeeper.ZooKeeperWorld.MILLI;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class SimClient {
   final long timeout;
 
   private final SimEnsemble ensemble;
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final WatchJudge watches;
   private final ReplyJudge replies;
   private final Queue<Asked> unanswered = new ArrayDeque<>();
@@ -60,13 +60,13 @@ final class SimClient {
 
   SimClient(SimEnsemble ensemble, String name) {
     this.ensemble = ensemble;
-    this.stage = ensemble.stage;
+    this.world = ensemble.world;
     this.name = name;
-    this.timeout = stage.anyOf(List.of(1_500, 2_000, 3_000, 4_000)) * MILLI;
-    this.eager = stage.oneIn(3);
-    this.nextMember = stage.below(stage.members.size());
-    this.watches = new WatchJudge(stage, ensemble.timeline, name);
-    this.replies = new ReplyJudge(stage, ensemble.timeline);
+    this.timeout = world.anyOf(List.of(1_500, 2_000, 3_000, 4_000)) * MILLI;
+    this.eager = world.oneIn(3);
+    this.nextMember = world.below(world.members.size());
+    this.watches = new WatchJudge(world, ensemble.timeline, name);
+    this.replies = new ReplyJudge(world, ensemble.timeline);
   }
 
   void listen(Listener application) {
@@ -75,7 +75,7 @@ final class SimClient {
 
   /** Looks at its clock. */
   void tick() {
-    long now = stage.now();
+    long now = world.now();
     if (ended || now < stillUntil) {
       return;
     }
@@ -83,8 +83,8 @@ final class SimClient {
       if (now >= connectAt) {
         connect();
       }
-    } else if (now - lastHeard >= (connected ? timeout * 2 / 3 : timeout / stage.members.size())) {
-      stage.countIf(connected, Reached.SILENT_MEMBERS_GIVEN_UP);
+    } else if (now - lastHeard >= (connected ? timeout * 2 / 3 : timeout / world.members.size())) {
+      world.countIf(connected, Reached.SILENT_MEMBERS_GIVEN_UP);
       onBroken(link);
     } else if (connected && now - lastSent >= timeout / 3) {
       unsent.add(new Packet(PING_XID, new Request.Ping()));
@@ -93,13 +93,13 @@ final class SimClient {
   }
 
   private void connect() {
-    String member = stage.members.get(nextMember++ % stage.members.size());
+    String member = world.members.get(nextMember++ % world.members.size());
     Handshake handshake = new Handshake(lastZxid, (int) (timeout / MILLI), session, password);
     link = new SimLink(ensemble, this, ++connections, member, handshake);
-    stage.sim.trace(link + " connects");
+    world.sim.trace(link + " connects");
     link.open();
-    lastHeard = stage.now();
-    lastSent = stage.now();
+    lastHeard = world.now();
+    lastSent = world.now();
     watches
         .forNewConnection(lastZxid)
         .ifPresent(again -> enqueue(SET_WATCHES_XID, again, response -> {}));
@@ -110,7 +110,7 @@ final class SimClient {
 
   /** Whether it takes requests. */
   boolean isReady() {
-    return connected && !closing && stage.now() >= stillUntil;
+    return connected && !closing && world.now() >= stillUntil;
   }
 
   /** Queues a request for the next {@link #flush}. */
@@ -126,7 +126,7 @@ final class SimClient {
 
   private void enqueue(int xid, Request request, Consumer<Response> then) {
     Asked asked = new Asked(xid, request, ensemble.timeline.newest().zxid, then);
-    stage.sim.trace(link + " asks " + asked);
+    world.sim.trace(link + " asks " + asked);
     unanswered.add(asked);
     unsent.add(new Packet(xid, request));
     if (request instanceof Request.Write) {
@@ -138,7 +138,7 @@ final class SimClient {
     if (!unsent.isEmpty()) {
       link.request(unsent);
       unsent = new ArrayList<>();
-      lastSent = stage.now();
+      lastSent = world.now();
     }
   }
 
@@ -147,12 +147,12 @@ final class SimClient {
     if (from != link) {
       return;
     }
-    lastHeard = stage.now();
+    lastHeard = world.now();
     believedUntil = decided + timeout * 2 / 3;
     if (!connected) {
       onHandshake((Response.Connected) reply.response());
     } else if (reply.response() instanceof Response.Event event) {
-      stage.sim.trace(link + " hears " + event + " of zxid " + reply.zxid());
+      world.sim.trace(link + " hears " + event + " of zxid " + reply.zxid());
       watches.onEvent(event, reply.zxid());
       listener.onEvent(event);
     } else if (reply.xid() != PING_XID) {
@@ -163,19 +163,19 @@ final class SimClient {
 
   private void onHandshake(Response.Connected answer) {
     if (answer.isExpired()) {
-      stage.require(
+      world.require(
           session != 0 && !ensemble.sessions.lives(session),
           "only a session that has ended is said to be expired",
           link::toString);
-      stage.count(Reached.CLIENTS_TOLD_OF_EXPIRY);
+      world.count(Reached.CLIENTS_TOLD_OF_EXPIRY);
       end();
       return;
     }
-    stage.require(
+    world.require(
         answer.session() == link.session && answer.timeoutMillis() * MILLI == timeout,
         "a handshake is answered with its session",
         link::toString);
-    stage.sim.trace(link + " is connected");
+    world.sim.trace(link + " is connected");
     session = answer.session();
     password = answer.password();
     connected = true;
@@ -183,7 +183,7 @@ final class SimClient {
   }
 
   private void onAnswer(Reply reply) {
-    stage.sim.trace(link + " has the reply to #" + reply.xid() + " of zxid " + reply.zxid());
+    world.sim.trace(link + " has the reply to #" + reply.xid() + " of zxid " + reply.zxid());
     Asked asked = unanswered.poll();
     if (replies.judge(link, asked, reply, lastZxid, unanswered)) {
       watches.onReply(asked.request, reply);
@@ -197,17 +197,17 @@ final class SimClient {
     if (broken != link) {
       return;
     }
-    stage.sim.trace(link + " is lost");
+    world.sim.trace(link + " is lost");
     link.leave();
     for (Asked lost : unanswered) {
-      stage.countIf(lost.request instanceof Request.Write, Reached.WRITES_WITHOUT_A_REPLY);
+      world.countIf(lost.request instanceof Request.Write, Reached.WRITES_WITHOUT_A_REPLY);
     }
     unanswered.clear();
     unsent.clear();
     link = null;
     connected = false;
     ended |= closing;
-    connectAt = stage.now() + stage.between(0, 250);
+    connectAt = world.now() + world.between(0, 250);
     listener.onDisconnected();
   }
 
@@ -227,7 +227,7 @@ final class SimClient {
   }
 
   void standStill(long nanos) {
-    stillUntil = Math.max(stillUntil, stage.now() + nanos);
+    stillUntil = Math.max(stillUntil, world.now() + nanos);
     if (link != null) {
       link.holdReplies(nanos);
     }

@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * is its node's root actor, so that whatever it throws ends the run.
  */
 final class SimEnsemble {
-  final Stage stage;
+  final ZooKeeperWorld world;
   final Timeline timeline;
   final SessionJudge sessions;
   final LogJudge log;
@@ -34,36 +34,35 @@ final class SimEnsemble {
   private final Map<String, Feed> feeds = new HashMap<>();
   private final Map<String, Long> clockReadAt = new HashMap<>();
 
-  SimEnsemble(Stage stage) {
-    this.stage = stage;
-    this.timeline = new Timeline(stage);
-    this.sessions = new SessionJudge(stage);
-    this.log = new LogJudge(stage, timeline, sessions);
-    for (String member : stage.members) {
-      stage.sim.node(
-          member, world -> Behaviors.<ZooKeeperServer.Command>setup(c -> start(c, world)));
+  SimEnsemble(ZooKeeperWorld world) {
+    this.world = world;
+    this.timeline = new Timeline(world);
+    this.sessions = new SessionJudge(world);
+    this.log = new LogJudge(world, timeline, sessions);
+    for (String member : world.members) {
+      world.sim.node(member, node -> Behaviors.<ZooKeeperServer.Command>setup(c -> start(c, node)));
     }
   }
 
-  private Behavior<ZooKeeperServer.Command> start(ActorContext<?> context, SimNodeContext world) {
-    String member = world.nodeName();
+  private Behavior<ZooKeeperServer.Command> start(ActorContext<?> context, SimNodeContext node) {
+    String member = node.nodeName();
     Feed feed = new Feed();
     feeds.put(member, feed);
     GroupSpec spec =
         new GroupSpec(
             ZooKeeperMember.GROUP,
             member,
-            stage.members.stream().collect(Collectors.toMap(name -> name, name -> name)),
+            world.members.stream().collect(Collectors.toMap(name -> name, name -> name)),
             () -> new JudgedMachine(this, member, feed.forNewMachine()));
-    GroupClient group = watched(SimulatedMember.start(context, world, spec));
+    GroupClient group = watched(SimulatedMember.start(context, node, spec));
     ZooKeeperSettings settings = settings(context.getSystem().settings().config());
     return ZooKeeperServer.create(
         new ServerSetup(
-            member, settings, group, feed, clock(world), world.random(), () -> stage.pieceBytes));
+            member, settings, group, feed, clock(node), node.random(), () -> world.pieceBytes));
   }
 
   private ZooKeeperSettings settings(Config config) {
-    String reads = stage.linearizableReads ? "linearizable" : "local";
+    String reads = world.linearizableReads ? "linearizable" : "local";
     return ZooKeeperSettings.of(
         config.withValue("troupe.zookeeper.reads", ConfigValueFactory.fromAnyRef(reads)));
   }
@@ -83,17 +82,17 @@ final class SimEnsemble {
     };
   }
 
-  private NodeClock clock(SimNodeContext world) {
+  private NodeClock clock(SimNodeContext node) {
     return new NodeClock() {
       @Override
       public long monotonicNanos() {
-        clockReadAt.put(world.nodeName(), stage.now());
-        return world.monotonicNanos().getAsLong();
+        clockReadAt.put(node.nodeName(), world.now());
+        return node.monotonicNanos().getAsLong();
       }
 
       @Override
       public long wallMillis() {
-        return world.wallMillis().getAsLong();
+        return node.wallMillis().getAsLong();
       }
     };
   }

@@ -15,19 +15,19 @@ final class SimLink implements Peer {
 
     void carry(Runnable arrival) {
       underWay.add(arrival);
-      stage.after(stage.oneIn(50) ? stage.between(5, 60) : stage.between(0, 3), this::deliver);
+      world.after(world.oneIn(50) ? world.between(5, 60) : world.between(0, 3), this::deliver);
     }
 
     private void deliver() {
-      if (stage.now() < heldUntil) {
-        stage.after(heldUntil - stage.now(), this::deliver);
+      if (world.now() < heldUntil) {
+        world.after(heldUntil - world.now(), this::deliver);
       } else if (!cut) {
         underWay.remove().run();
       }
     }
 
     void hold(long nanos) {
-      heldUntil = Math.max(heldUntil, stage.now() + nanos);
+      heldUntil = Math.max(heldUntil, world.now() + nanos);
     }
   }
 
@@ -43,7 +43,7 @@ final class SimLink implements Peer {
   long session;
 
   private final SimEnsemble ensemble;
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final SimClient client;
   private final SimNode member;
   private final int life;
@@ -53,10 +53,10 @@ final class SimLink implements Peer {
 
   SimLink(SimEnsemble ensemble, SimClient client, int number, String member, Handshake handshake) {
     this.ensemble = ensemble;
-    this.stage = ensemble.stage;
+    this.world = ensemble.world;
     this.client = client;
     this.number = number;
-    this.member = stage.sim.node(member);
+    this.member = world.sim.node(member);
     this.life = this.member.lives();
     this.handshake = handshake;
   }
@@ -97,7 +97,7 @@ final class SimLink implements Peer {
         () -> {
           if (memberLives()) {
             arrival.run();
-          } else if (member.isUp() || stage.oneIn(2)) {
+          } else if (member.isUp() || world.oneIn(2)) {
             down.carry(() -> client.onBroken(this));
           }
         });

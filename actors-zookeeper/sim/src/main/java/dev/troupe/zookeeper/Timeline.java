@@ -10,11 +10,11 @@ import java.util.TreeMap;
 
 /** Each version of the model that some member has reached, by its zxid. */
 final class Timeline {
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final NavigableMap<Long, TreeModel> versions = new TreeMap<>(Map.of(0L, new TreeModel()));
 
-  Timeline(Stage stage) {
-    this.stage = stage;
+  Timeline(ZooKeeperWorld world) {
+    this.world = world;
   }
 
   TreeModel newest() {
@@ -32,7 +32,7 @@ final class Timeline {
   }
 
   void add(TreeModel next) {
-    stage.require(
+    world.require(
         next.zxid > newest().zxid,
         "each change has a greater zxid",
         () -> next.events + " has " + next.zxid + ", behind " + newest().zxid);
@@ -43,7 +43,7 @@ final class Timeline {
   void compare(String member, DataTree tree) {
     String rule = "each member has the model's tree at each zxid";
     TreeModel model = at(tree.zxid());
-    if (!stage.require(model != null, rule, () -> member + " has made up " + tree.zxid())) {
+    if (!world.require(model != null, rule, () -> member + " has made up " + tree.zxid())) {
       return;
     }
     List<String> paths = new ArrayList<>();
@@ -52,7 +52,7 @@ final class Timeline {
           if (path.length() > 1 && !path.startsWith("/zookeeper")) {
             paths.add(path);
             ModelNode right = model.nodes.get(path);
-            stage.require(
+            world.require(
                 right != null
                     && right.stat().equals(node.stat())
                     && Arrays.equals(right.data, node.content().data()),
@@ -67,7 +67,7 @@ final class Timeline {
                             right == null ? "lacks it" : right.stat()));
           }
         });
-    stage.require(
+    world.require(
         paths.size() + 1 == model.nodes.size(),
         rule,
         () -> member + " has " + paths + " at " + tree.zxid() + ", not " + model.nodes.keySet());

@@ -51,7 +51,7 @@ final class WatchJudge {
   private static final String NO_FALSE_EVENT = "no event without a change and a watch";
   private static final String NO_LATE_EVENT = "an event comes before all that shows its change";
 
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final Timeline timeline;
   private final String client;
 
@@ -67,8 +67,8 @@ final class WatchJudge {
   private final List<Due> due = new ArrayList<>();
   private long judged;
 
-  WatchJudge(Stage stage, Timeline timeline, String client) {
-    this.stage = stage;
+  WatchJudge(ZooKeeperWorld world, Timeline timeline, String client) {
+    this.world = world;
     this.timeline = timeline;
     this.client = client;
   }
@@ -100,7 +100,7 @@ final class WatchJudge {
       onMissed(event);
     } else {
       advanceTo(zxid);
-      stage.require(
+      world.require(
           due.remove(new Due(zxid, event)),
           NO_FALSE_EVENT,
           () -> client + " hears " + event + " of zxid " + zxid);
@@ -111,19 +111,19 @@ final class WatchJudge {
 
   /** Each watch answers for one event at most. */
   private void onMissed(Response.Event event) {
-    stage.count(Reached.EVENTS_MISSED_WHILE_AWAY);
+    world.count(Reached.EVENTS_MISSED_WHILE_AWAY);
     for (Kind kind : List.of(Kind.DATA, Kind.EXIST, Kind.CHILDREN)) {
       Watch watch = new Watch(kind, event.path());
       if (restoring.containsKey(watch) && watch.sees(event)) {
         long since = restoring.remove(watch);
-        stage.require(
+        world.require(
             wouldHaveFired(watch, since, timeline.newest().zxid),
             NO_FALSE_EVENT,
             () -> client + " hears " + event + ", but nothing has changed since zxid " + since);
         return;
       }
     }
-    stage.require(false, NO_FALSE_EVENT, () -> client + " hears " + event + " without a watch");
+    world.require(false, NO_FALSE_EVENT, () -> client + " hears " + event + " without a watch");
   }
 
   private boolean wouldHaveFired(Watch watch, long since, long upTo) {
@@ -138,7 +138,7 @@ final class WatchJudge {
         if (!fired.isEmpty()) {
           due.add(new Due(version.zxid, event));
           fired.stream().filter(Watch::firesOnce).forEach(armed::remove);
-          stage.count(
+          world.count(
               switch (fired.get(0).kind()) {
                 case PERSISTENT -> Reached.EVENTS_OF_PERSISTENT_WATCHES;
                 case RECURSIVE -> Reached.EVENTS_OF_RECURSIVE_WATCHES;
@@ -151,7 +151,7 @@ final class WatchJudge {
   }
 
   private void requireAllUpTo(long zxid) {
-    stage.require(
+    world.require(
         due.isEmpty() || due.get(0).zxid() > zxid,
         NO_LATE_EVENT,
         () -> client + " has seen zxid " + judged + ", and not " + due.get(0));
@@ -185,12 +185,12 @@ final class WatchJudge {
   private void onChecked(Request.CheckWatches check, boolean found) {
     List<Watch> meant =
         armed.stream().filter(watch -> watch.isOneOf(check.kinds(), check.path())).toList();
-    stage.require(
+    world.require(
         found != meant.isEmpty(),
         "a member has the watches that were set and have not fired",
         () -> client + " has " + meant + ", but " + check + (found ? " succeeds" : " fails"));
     if (check.remove()) {
-      stage.countIf(found, Reached.WATCHES_REMOVED);
+      world.countIf(found, Reached.WATCHES_REMOVED);
       meant.forEach(armed::remove);
       meant.forEach(held::remove);
     }
@@ -203,11 +203,11 @@ final class WatchJudge {
         (watch, since) -> {
           boolean traceless =
               watch.kind() == Kind.EXIST && !timeline.at(zxid).nodes.containsKey(watch.path());
-          stage.require(
+          world.require(
               !watch.firesOnce() || traceless || !wouldHaveFired(watch, since, zxid),
               "a watch fires for a change that was missed while away",
               () -> client + " has " + watch + " of zxid " + since + " at zxid " + zxid);
-          stage.count(Reached.WATCHES_SET_AGAIN);
+          world.count(Reached.WATCHES_SET_AGAIN);
         });
     held.replaceAll((watch, since) -> zxid);
     armed.addAll(held.keySet());

@@ -24,23 +24,23 @@ final class Workload {
           CreateMode.EPHEMERAL_SEQUENTIAL,
           CreateMode.TTL_SEQUENTIAL);
 
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private int texts;
 
-  Workload(Stage stage) {
-    this.stage = stage;
+  Workload(ZooKeeperWorld world) {
+    this.world = world;
   }
 
   static Request.Create create(
       String path, String text, CreateMode mode, long ttl, boolean withStat) {
-    return new Request.Create(path, Phrases.bytes(text), Acl.OPEN, mode, ttl, withStat);
+    return new Request.Create(path, TraceText.bytes(text), Acl.OPEN, mode, ttl, withStat);
   }
 
   /** Sends a few requests without waiting for a reply, together or one by one. */
   void pipeline(SimClient client, boolean writes) {
-    for (int left = 1 + stage.below(5); left > 0; left--) {
-      client.ask(writes && stage.below(5) < 2 ? write() : read());
-      if (stage.oneIn(3)) {
+    for (int left = 1 + world.below(5); left > 0; left--) {
+      client.ask(writes && world.below(5) < 2 ? write() : read());
+      if (world.oneIn(3)) {
         client.flush();
       }
     }
@@ -60,10 +60,10 @@ final class Workload {
   }
 
   private Request.Write write() {
-    return switch (stage.below(12)) {
+    return switch (world.below(12)) {
       case 0 -> new Request.SetAcl(path(), Acl.OPEN, version());
       case 1, 2 ->
-          new Request.Multi(Stream.generate(this::part).limit(2L + stage.below(2)).toList());
+          new Request.Multi(Stream.generate(this::part).limit(2L + world.below(2)).toList());
       case 3 -> upsert(path());
       default -> change();
     };
@@ -71,36 +71,36 @@ final class Workload {
 
   /** A multi that often succeeds, and changes one znode twice. */
   private Request.Write upsert(String path) {
-    Request.Write set = new Request.SetData(path, Phrases.bytes(text()), -1);
-    Request.Write make = create(path, stage.anyOf(PLAIN));
+    Request.Write set = new Request.SetData(path, TraceText.bytes(text()), -1);
+    Request.Write make = create(path, world.anyOf(PLAIN));
     return new Request.Multi(
-        stage.oneIn(2) ? List.of(make, set) : List.of(set, new Request.Delete(path, -1), make));
+        world.oneIn(2) ? List.of(make, set) : List.of(set, new Request.Delete(path, -1), make));
   }
 
   private Request.Write part() {
-    return stage.oneIn(5) ? new Request.Check(path(), version()) : change();
+    return world.oneIn(5) ? new Request.Check(path(), version()) : change();
   }
 
   private Request.Write change() {
-    return switch (stage.below(9)) {
-      case 0, 1, 2 -> create(path(), stage.anyOf(PLAIN));
-      case 3 -> create(QUEUE + "/s-", stage.anyOf(SEQUENTIAL));
+    return switch (world.below(9)) {
+      case 0, 1, 2 -> create(path(), world.anyOf(PLAIN));
+      case 3 -> create(QUEUE + "/s-", world.anyOf(SEQUENTIAL));
       case 4, 5 -> new Request.Delete(path(), version());
-      default -> new Request.SetData(path(), Phrases.bytes(text()), version());
+      default -> new Request.SetData(path(), TraceText.bytes(text()), version());
     };
   }
 
   private Request.Create create(String path, CreateMode mode) {
     boolean ttl = mode == CreateMode.TTL || mode == CreateMode.TTL_SEQUENTIAL;
-    return create(path, text(), mode, ttl ? 100 + stage.below(2_000) : -1, stage.oneIn(2));
+    return create(path, text(), mode, ttl ? 100 + world.below(2_000) : -1, world.oneIn(2));
   }
 
   private Request read() {
-    return switch (stage.below(16)) {
-      case 0, 1, 2 -> new Request.Exists(path(), stage.oneIn(2));
-      case 3, 4, 5 -> new Request.GetChildren(path(), stage.oneIn(2), stage.oneIn(2));
+    return switch (world.below(16)) {
+      case 0, 1, 2 -> new Request.Exists(path(), world.oneIn(2));
+      case 3, 4, 5 -> new Request.GetChildren(path(), world.oneIn(2), world.oneIn(2));
       case 6 -> new Request.Sync("/");
-      case 7 -> new Request.GetEphemerals(stage.oneIn(2) ? "/" : path());
+      case 7 -> new Request.GetEphemerals(world.oneIn(2) ? "/" : path());
       case 8 -> new Request.GetAllChildrenNumber(path());
       case 9 ->
           new Request.MultiRead(
@@ -108,25 +108,25 @@ final class Workload {
                   new Request.GetData(path(), false),
                   new Request.GetChildren(path(), false, false)));
       case 10 -> watching();
-      default -> new Request.GetData(path(), stage.oneIn(2));
+      default -> new Request.GetData(path(), world.oneIn(2));
     };
   }
 
   private Request watching() {
-    if (stage.oneIn(3)) {
-      return new Request.AddWatch(stage.oneIn(12) ? "/" : path(), stage.oneIn(2));
+    if (world.oneIn(3)) {
+      return new Request.AddWatch(world.oneIn(12) ? "/" : path(), world.oneIn(2));
     }
     List<WatchKind> all = List.of(WatchKind.values());
     return new Request.CheckWatches(
-        path(), stage.oneIn(2) ? all : List.of(stage.anyOf(all)), !stage.oneIn(3));
+        path(), world.oneIn(2) ? all : List.of(world.anyOf(all)), !world.oneIn(3));
   }
 
   private String path() {
-    return stage.anyOf(PATHS);
+    return world.anyOf(PATHS);
   }
 
   private int version() {
-    return stage.oneIn(4) ? stage.below(3) : -1;
+    return world.oneIn(4) ? world.below(3) : -1;
   }
 
   /** Each is new, so that no two writes of data look alike. */

@@ -43,38 +43,38 @@ public final class ZooKeeperSimulation implements Simulation<CountedReport> {
 
   @Override
   public CountedReport run(long seed) {
-    try (Stage stage = new Stage(seed, replay)) {
+    try (ZooKeeperWorld world = new ZooKeeperWorld(seed, replay)) {
       if (trace != null) {
-        stage.sim.traceTo(trace);
+        world.sim.traceTo(trace);
       }
-      SimEnsemble ensemble = new SimEnsemble(stage);
-      Crowd crowd = new Crowd(ensemble);
-      crowd.begin();
-      rage(stage);
-      crowd.serveAll();
-      crowd.leave();
+      SimEnsemble ensemble = new SimEnsemble(world);
+      SimClients clients = new SimClients(ensemble);
+      clients.begin();
+      rage(world);
+      clients.serveAll();
+      clients.leave();
       awaitTheEnd(ensemble);
-      crowd.judge();
-      stage.sim.runFor(Duration.ofMillis(1)); // a finding ends the run at the next step
+      clients.judge();
+      world.sim.runFor(Duration.ofMillis(1)); // a finding ends the run at the next step
       return CountedReport.of(
-          stage.sim, crowd.calls(), crowd.answers(), g -> g.startsWith("load"), stage.counts());
+          world.sim, clients.calls(), clients.answers(), g -> g.startsWith("load"), world.counts());
     }
   }
 
-  private static void rage(Stage stage) {
+  private static void rage(ZooKeeperWorld world) {
     List<Runnable> ends = new ArrayList<>();
-    if (stage.weather != Stage.Weather.CALM) {
-      ends.add(new LongFaults(stage)::stop);
+    if (world.faultMix != ZooKeeperWorld.FaultMix.CALM) {
+      ends.add(new LongFaults(world)::stop);
     }
-    if (stage.weather == Stage.Weather.STORM) {
-      ends.add(UsualFaults.begin(stage.sim)::stop);
+    if (world.faultMix == ZooKeeperWorld.FaultMix.STORM) {
+      ends.add(UsualFaults.begin(world.sim)::stop);
     }
-    stage.sim.runFor(FAULTS);
+    world.sim.runFor(FAULTS);
     ends.forEach(Runnable::run);
   }
 
   private static void awaitTheEnd(SimEnsemble ensemble) {
-    Sim sim = ensemble.stage.sim;
+    Sim sim = ensemble.world.sim;
     sim.runUntil("the sessions of dead clients end", ensemble.sessions::noneLives, LIMIT);
     sim.runUntil(
         "containers and TTL nodes go while no session lives",

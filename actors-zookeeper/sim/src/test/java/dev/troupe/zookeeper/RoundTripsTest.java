@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 class RoundTripsTest {
   private static final Map<String, String> MEMBERS = Map.of("n1", "n1", "n2", "n2", "n3", "n3");
 
-  private final Stage stage = new Stage(1, "");
+  private final ZooKeeperWorld world = new ZooKeeperWorld(1, "");
 
   @AfterEach
   void close() {
-    stage.close();
+    world.close();
   }
 
   private final class Client implements Peer {
@@ -46,7 +46,7 @@ class RoundTripsTest {
     private void await(ZooKeeperServer.Command command) {
       replies.clear();
       member.tell(command);
-      stage.sim.runUntil(() -> !replies.isEmpty(), Duration.ofSeconds(10));
+      world.sim.runUntil(() -> !replies.isEmpty(), Duration.ofSeconds(10));
       assertThat(replies.get(0).response()).isNotInstanceOf(Response.Failed.class);
     }
 
@@ -64,46 +64,46 @@ class RoundTripsTest {
     }
   }
 
-  private record Clock(SimNodeContext world) implements NodeClock {
+  private record Clock(SimNodeContext node) implements NodeClock {
     @Override
     public long monotonicNanos() {
-      return world.monotonicNanos().getAsLong();
+      return node.monotonicNanos().getAsLong();
     }
 
     @Override
     public long wallMillis() {
-      return world.wallMillis().getAsLong();
+      return node.wallMillis().getAsLong();
     }
   }
 
-  private static Behavior<ZooKeeperServer.Command> server(SimNodeContext world) {
+  private static Behavior<ZooKeeperServer.Command> server(SimNodeContext node) {
     return Behaviors.setup(
         context -> {
           Feed feed = new Feed();
           GroupSpec spec =
               new GroupSpec(
                   ZooKeeperMember.GROUP,
-                  world.nodeName(),
+                  node.nodeName(),
                   MEMBERS,
                   () -> new ZooKeeperMachine(feed.forNewMachine()));
           return ZooKeeperServer.create(
               new ServerSetup(
-                  world.nodeName(),
+                  node.nodeName(),
                   ZooKeeperSettings.of(context.getSystem().settings().config()),
-                  SimulatedMember.start(context, world, spec),
+                  SimulatedMember.start(context, node, spec),
                   feed,
-                  new Clock(world),
-                  world.random(),
+                  new Clock(node),
+                  node.random(),
                   () -> Integer.MAX_VALUE));
         });
   }
 
   @Test
   void znodes() {
-    stage.members.forEach(name -> stage.sim.node(name, RoundTripsTest::server));
-    stage.sim.runFor(Duration.ofSeconds(2));
-    List<Client> clients = stage.sim.nodes().stream().map(Client::new).toList();
-    RoundTrips trips = new RoundTrips(stage.sim, "ZooKeeper");
+    world.members.forEach(name -> world.sim.node(name, RoundTripsTest::server));
+    world.sim.runFor(Duration.ofSeconds(2));
+    List<Client> clients = world.sim.nodes().stream().map(Client::new).toList();
+    RoundTrips trips = new RoundTrips(world.sim, "ZooKeeper");
     trips.countAtPort(
         "write",
         i ->

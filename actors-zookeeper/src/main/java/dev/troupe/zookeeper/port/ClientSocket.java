@@ -37,7 +37,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
     ENDING
   }
 
-  private final Door door;
+  private final PortState shared;
   private final ClientLogin login;
   private final long openedNanos = System.nanoTime();
   private final Inbound inbound;
@@ -54,21 +54,21 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
   private boolean again;
   private boolean looksForRoom;
 
-  ClientSocket(Door door, ClientLogin login) {
-    UserCheck users = new UserCheck(door.settings(), login);
+  ClientSocket(PortState shared, ClientLogin login) {
+    UserCheck users = new UserCheck(shared.settings(), login);
     this.login = login;
-    this.door = door;
+    this.shared = shared;
     this.inbound =
         new Inbound(
-            door.requests(),
-            door.maxRequestBytes(),
-            new SaslExchange(door.settings(), users),
+            shared.requests(),
+            shared.maxRequestBytes(),
+            new SaslExchange(shared.settings(), users),
             users);
     this.outbound =
         new Outbound(
             writer,
-            door.replies(),
-            new EventBacklog(door.events()),
+            shared.replies(),
+            new EventBacklog(shared.events()),
             inbound::answered,
             this::onTaken);
   }
@@ -137,7 +137,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
     int length = bytes.getInt(bytes.readerIndex());
     if (length < 0 || length > MAX_HANDSHAKE_BYTES) {
       phase = Phase.ENDING;
-      door.answerWord(socket, bytes.readSlice(Integer.BYTES));
+      shared.answerWord(socket, bytes.readSlice(Integer.BYTES));
     } else if (bytes.readableBytes() >= Integer.BYTES + length) {
       ByteBuf frame = bytes.skipBytes(Integer.BYTES).readSlice(length);
       Optional<Handshake> handshake = RequestReader.handshake(frame);
@@ -151,11 +151,11 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
       phase = Phase.REQUESTS;
       known = true;
       reading.waits(false);
-      List<Id> ids = Door.idsOf(socket);
+      List<Id> ids = PortState.idsOf(socket);
       if (ids.stream().anyMatch(id -> id.scheme().equals(Id.X509))) {
         login.byOwnSecret();
       }
-      door.server().tell(new ZooKeeperServer.Connect(this, handshake.get(), ids));
+      shared.server().tell(new ZooKeeperServer.Connect(this, handshake.get(), ids));
     }
   }
 
@@ -164,7 +164,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
     Inbound.Stop stop = outbound.hasBacklog() ? Inbound.Stop.NO_ROOM : inbound.read(bytes, packets);
     if (!packets.isEmpty()) {
       reading.waits(false);
-      door.server().tell(new ZooKeeperServer.Received(this, packets));
+      shared.server().tell(new ZooKeeperServer.Received(this, packets));
     }
     reading.waits(stop == Inbound.Stop.PARTIAL);
     socket.channel().config().setAutoRead(stop != Inbound.Stop.NO_ROOM);
@@ -190,7 +190,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
 
   /** Ends the connection if it has waited too long for its client. */
   void checkStall(long now) {
-    long limit = door.settings().stallTimeout().toNanos();
+    long limit = shared.settings().stallTimeout().toNanos();
     if (reading.exceeds(limit, now)) {
       end("the rest of its request does not come");
     } else if (writing.exceeds(limit, now)) {
@@ -218,7 +218,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
     inbound.release();
     outbound.clear();
     if (known) {
-      door.server().tell(new ZooKeeperServer.Disconnected(this));
+      shared.server().tell(new ZooKeeperServer.Disconnected(this));
     }
   }
 

@@ -76,8 +76,8 @@ public final class ZooKeeperPort implements AutoCloseable {
               + " needs troupe.zookeeper.auth.required = on or troupe.zookeeper.allowed-networks");
     }
     long room = settings.maxBufferBytes();
-    Door door =
-        new Door(
+    PortState shared =
+        new PortState(
             member.server(),
             settings,
             member::maxRequestBytes,
@@ -94,7 +94,7 @@ public final class ZooKeeperPort implements AutoCloseable {
           if (admitted) {
             secured.accept(client.pipeline());
             var login = new ClientLogin(users, ZooKeeperNode.ROLE, Optional.empty(), client);
-            client.pipeline().addLast(new ClientSocket(door, login));
+            client.pipeline().addLast(new ClientSocket(shared, login));
           } else {
             var unused = client.close();
           }

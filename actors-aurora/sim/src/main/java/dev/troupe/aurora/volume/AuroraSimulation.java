@@ -67,11 +67,11 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
                   List.of(Manager.NAME),
                   JournalStalls.SMALL_FLOOD)
               .begin();
-      Cancellable mishaps = sim.events("mishap", Duration.ofMillis(700), new Mishaps(world));
+      Cancellable aimed = sim.events("mishap", Duration.ofMillis(700), new AimedFaults(world));
       sim.runFor(FAULTS);
       clients.cancel();
       largeClient.cancel();
-      mishaps.cancel();
+      aimed.cancel();
       faults.stop();
       paths.stop();
       stalls.stop();
@@ -84,7 +84,7 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
   }
 
   private static void withoutFaults(VolumeWorld world, ListAppends load) {
-    world.sim.runFor(Mishaps.DYING);
+    world.sim.runFor(AimedFaults.DYING);
     world.carries = sent -> true;
     world.sim.heal();
     world.sim.runFor(Duration.ofMillis(700)); // the manager's last news from the faults grow old

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.apache.pekko.actor.Cancellable;
 
 /** The clients of a run and their mishaps. One that has ended is followed by a new one. */
-final class Crowd {
+final class SimClients {
   /** Writes renew a session by themselves; the others depend on their member's touches. */
   private enum Role {
     WRITER(150),
@@ -38,7 +38,7 @@ final class Crowd {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final SimEnsemble ensemble;
-  private final Stage stage;
+  private final ZooKeeperWorld world;
   private final Workload workload;
   private final Registers registers;
   private final List<Seat> seats = new ArrayList<>();
@@ -47,11 +47,11 @@ final class Crowd {
   private final List<Cancellable> load = new ArrayList<>();
   private Cancellable ticks;
 
-  Crowd(SimEnsemble ensemble) {
+  SimClients(SimEnsemble ensemble) {
     this.ensemble = ensemble;
-    this.stage = ensemble.stage;
-    this.workload = new Workload(stage);
-    this.registers = new Registers(stage);
+    this.world = ensemble.world;
+    this.workload = new Workload(world);
+    this.registers = new Registers(world);
   }
 
   void begin() {
@@ -68,15 +68,15 @@ final class Crowd {
       seats.add(seat);
       fill(seat);
       Duration pace = Duration.ofMillis(role.paceMillis + seats.size());
-      load.add(stage.sim.events("load" + seats.size(), pace, () -> act(seat)));
+      load.add(world.sim.events("load" + seats.size(), pace, () -> act(seat)));
     }
-    load.add(stage.sim.events("mishap", Duration.ofMillis(400), this::mishap));
-    ticks = stage.sim.every(TICK, () -> seats.forEach(this::tick));
+    load.add(world.sim.events("mishap", Duration.ofMillis(400), this::mishap));
+    ticks = world.sim.every(TICK, () -> seats.forEach(this::tick));
   }
 
   private void fill(Seat seat) {
     seat.client = new SimClient(ensemble, "c" + (all.size() + 1));
-    seat.lock = new LockUser(stage, seat.client, holdings);
+    seat.lock = new LockUser(world, seat.client, holdings);
     seat.client.listen(seat.lock);
     all.add(seat.client);
   }
@@ -94,7 +94,7 @@ final class Crowd {
       return;
     }
     boolean writes = seat.role == Role.WRITER;
-    int choice = stage.below(12);
+    int choice = world.below(12);
     if (seat.role == Role.LOCKER || (writes && choice == 0)) {
       seat.lock.step();
     } else if (writes && choice == 1) {
@@ -109,15 +109,15 @@ final class Crowd {
 
   /** Each strikes right behind some requests, so that these and their replies are under way. */
   private void mishap() {
-    Seat seat = stage.anyOf(seats);
+    Seat seat = world.anyOf(seats);
     SimClient client = seat.client;
     SimLink link = client.link();
     if (!client.isReady()) {
       return;
     }
     act(seat);
-    long lasting = stage.between(50, client.timeout * 3 / 2 / Stage.MILLI);
-    switch (stage.below(12)) {
+    long lasting = world.between(50, client.timeout * 3 / 2 / ZooKeeperWorld.MILLI);
+    switch (world.below(12)) {
       case 0 -> soon(link + " is killed", client::end);
       case 1 -> soon(link + " loses its power", () -> cutAndEnd(link, client));
       case 2 -> soon(link + " closes its session", () -> close(seat.lock, client));
@@ -133,8 +133,8 @@ final class Crowd {
   }
 
   private void soon(String what, Runnable mishap) {
-    stage.sim.trace("SOON " + what);
-    stage.after(stage.between(0, 12), mishap);
+    world.sim.trace("SOON " + what);
+    world.after(world.between(0, 12), mishap);
   }
 
   private static void cutAndEnd(SimLink link, SimClient client) {
@@ -154,10 +154,10 @@ final class Crowd {
     load.forEach(Cancellable::cancel);
     Set<Seat> served = new HashSet<>();
     Cancellable asking =
-        stage.sim.every(
+        world.sim.every(
             Duration.ofMillis(300),
             () -> seats.stream().filter(s -> !served.contains(s)).forEach(s -> ask(s, served)));
-    stage.sim.runUntil("each client is served", () -> served.size() == seats.size(), LIMIT);
+    world.sim.runUntil("each client is served", () -> served.size() == seats.size(), LIMIT);
     asking.cancel();
   }
 
@@ -174,7 +174,7 @@ final class Crowd {
   void leave() {
     ticks.cancel();
     for (Seat seat : seats) {
-      if (seat.client.link() != null && stage.oneIn(2)) {
+      if (seat.client.link() != null && world.oneIn(2)) {
         seat.client.link().cut();
       }
       seat.client.end();

@@ -3,8 +3,8 @@ package dev.troupe.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Requests and responses as text, for traces and for comparing those that hold arrays. */
-final class Phrases {
-  private Phrases() {}
+final class TraceText {
+  private TraceText() {}
 
   static byte[] bytes(String text) {
     return text.getBytes(UTF_8);
@@ -20,7 +20,7 @@ final class Phrases {
     } else if (request instanceof Request.SetData set) {
       return "SetData[" + set.path() + ", " + text(set.data()) + ", " + set.version() + "]";
     } else if (request instanceof Request.Multi multi) {
-      return "Multi" + multi.operations().stream().map(Phrases::of).toList();
+      return "Multi" + multi.operations().stream().map(TraceText::of).toList();
     }
     return request.toString();
   }
@@ -31,7 +31,7 @@ final class Phrases {
     } else if (response instanceof Response.Names names) {
       return "Names[" + names.names().stream().sorted().toList() + ", " + names.stat() + "]";
     } else if (response instanceof Response.Results all) {
-      return "Results" + all.results().stream().map(Phrases::of).toList();
+      return "Results" + all.results().stream().map(TraceText::of).toList();
     }
     return response.toString();
   }

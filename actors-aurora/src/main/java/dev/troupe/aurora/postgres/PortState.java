@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * @param sessions by the secret key with which a client cancels from another connection
  */
-record Shared(
+record PortState(
     Aurora aurora,
     Users users,
     PortSettings settings,
@@ -28,8 +28,8 @@ record Shared(
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  static Shared of(Aurora aurora, Users users, PortSettings settings) throws IOException {
-    return new Shared(
+  static PortState of(Aurora aurora, Users users, PortSettings settings) throws IOException {
+    return new PortState(
         aurora,
         users,
         settings,

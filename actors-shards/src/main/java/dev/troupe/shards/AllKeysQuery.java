@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * One query about all keys of some shards, such as DBSIZE or SCAN. Each shard counts once, with all
  * writes that were acknowledged before; but the groups answer at different moments.
  */
-final class Surveying {
+final class AllKeysQuery {
   private static final byte[] TOO_LARGE =
       Resp.error("ERR the reply would be over the limit troupe.kv.max-reply-bytes");
   private static final byte[] LAST_PAGE =
@@ -32,7 +32,7 @@ final class Surveying {
   private final Consumer<ShardMessage> then;
   private final Map<String, Long> firstVersions = new HashMap<>();
 
-  Surveying(GroupCalls calls, Job job, Executor later, Consumer<ShardMessage> then) {
+  AllKeysQuery(GroupCalls calls, Job job, Executor later, Consumer<ShardMessage> then) {
     this.calls = calls;
     this.job = job;
     this.later = later;

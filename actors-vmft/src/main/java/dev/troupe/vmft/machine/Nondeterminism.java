@@ -7,7 +7,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Machine#position}, and the backup reads them from the log.
  */
 @InternalApi
-public interface Chance {
+public interface Nondeterminism {
   /** Nanoseconds since 1970; never less than before, also after a takeover. */
   long clock();
 

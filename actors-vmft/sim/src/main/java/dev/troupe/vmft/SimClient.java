@@ -10,7 +10,7 @@ import java.util.Deque;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A client on one connection to a gateway, in the place of a socket. */
-final class Visitor implements Ports.Socket {
+final class SimClient implements Ports.Socket {
   private record Request(long boot, long highestSeen) {}
 
   private final VmWorld world;
@@ -31,7 +31,7 @@ final class Visitor implements Ports.Socket {
   long lastCount;
 
   /** Connects to a node whose port is open. */
-  Visitor(VmWorld world, long number, String node) {
+  SimClient(VmWorld world, long number, String node) {
     this.world = world;
     this.number = number;
     this.node = node;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** The faults that aim at the volume's design. Each call draws one. */
-final class Mishaps implements Runnable {
+final class AimedFaults implements Runnable {
   /** For so long a dying writer reaches only some nodes. */
   static final Duration DYING = Duration.ofMillis(90);
 
@@ -23,7 +23,7 @@ final class Mishaps implements Runnable {
   private int damages;
   private boolean mayLoseDisk;
 
-  Mishaps(VolumeWorld world) {
+  AimedFaults(VolumeWorld world) {
     this.world = world;
     this.sim = world.sim;
     this.random = sim.random();

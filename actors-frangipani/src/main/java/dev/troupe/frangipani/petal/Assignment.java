@@ -12,12 +12,12 @@ import java.util.TreeMap;
  * What one map asks of a server: to be a member of some partitions, and the primary of some of
  * those.
  */
-final class Duties {
+final class Assignment {
   private final Epoch epoch;
   private final Map<Integer, Member> members = new TreeMap<>();
   private final Map<Integer, Primary> primaries = new TreeMap<>();
 
-  Duties(Epoch epoch) {
+  Assignment(Epoch epoch) {
     this.epoch = epoch;
     for (int i = 0; i < epoch.map.partitions().size(); i++) {
       Partition partition = epoch.map.partitions().get(i);

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** What all parts of one run share: its kind, its time and chance, its findings and its counts. */
-final class Stage implements AutoCloseable {
-  /** What happens to the members. Clients and their connections fail in each weather. */
-  enum Weather {
+final class ZooKeeperWorld implements AutoCloseable {
+  /** What happens to the members. Clients and their connections fail in each mix. */
+  enum FaultMix {
     CALM,
     /** Few faults, each of which lasts for about a session's timeout. */
     LONG_FAULTS,
@@ -52,7 +52,7 @@ final class Stage implements AutoCloseable {
   final Sim sim;
   final List<String> members;
   final boolean linearizableReads;
-  final Weather weather;
+  final FaultMix faultMix;
 
   /** Whether one in two long faults is of disks, so that a leader may stay and not commit. */
   final boolean disksStall;
@@ -62,12 +62,12 @@ final class Stage implements AutoCloseable {
 
   private final Map<Reached, Long> counts = new EnumMap<>(Reached.class);
 
-  Stage(long seed, String replay) {
+  ZooKeeperWorld(long seed, String replay) {
     sim = Sim.seeded(seed, SETTINGS.withReplayHint(replay));
     members = IntStream.rangeClosed(1, seed % 5 == 0 ? 5 : 3).mapToObj(n -> "n" + n).toList();
     linearizableReads = seed % 3 == 0;
-    Weather rough = seed % 2 == 0 ? Weather.LONG_FAULTS : Weather.STORM;
-    weather = seed % 7 == 0 ? Weather.CALM : rough;
+    FaultMix rough = seed % 2 == 0 ? FaultMix.LONG_FAULTS : FaultMix.STORM;
+    faultMix = seed % 7 == 0 ? FaultMix.CALM : rough;
     disksStall = seed % 4 == 2;
     pieceBytes = seed % 3 == 2 ? 24 : Integer.MAX_VALUE;
   }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** What a {@link Session} has taken and must give back. Each part may be null. */
-final class Holdings {
+final class HeldResources {
   private static final Query BEGIN = Query.of("BEGIN");
 
   private final Database database;
@@ -25,7 +25,7 @@ final class Holdings {
   Engine writer;
   Volume.Transaction transaction;
 
-  Holdings(Database database) {
+  HeldResources(Database database) {
     this.database = database;
   }
 

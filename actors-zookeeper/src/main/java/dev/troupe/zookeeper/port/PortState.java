@@ -21,7 +21,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** What all sockets of one port share. */
-record Door(
+record PortState(
     ActorRef<ZooKeeperServer.Command> server,
     ZooKeeperSettings settings,
     IntSupplier maxRequestBytes,
