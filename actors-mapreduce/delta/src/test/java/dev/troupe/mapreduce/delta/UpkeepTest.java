@@ -412,6 +412,19 @@ class UpkeepTest {
   }
 
   @Test
+  void anUpsertPassesOverASpreadsheetsEmptyRows() throws IOException {
+    create("");
+    append("delta", "app=a/1.parquet", 1);
+
+    assertThat(run(upsert("app,id;a,1;,;b,2;,")).rowsAdded()).isEqualTo(2);
+
+    assertThat(rows()).containsExactly("a 1", "b 2");
+    assertThatThrownBy(() -> run(upsert("app,id;a,x")))
+        .hasMessageContaining("an upsert keeps the table's types")
+        .hasMessageNotContaining("--type");
+  }
+
+  @Test
   void doubtfulChangesAreRefused() throws IOException {
     create("");
     append("delta", "app=a/1.parquet", 1);

@@ -22,6 +22,20 @@ public record AnyRow(List<Column> columns, List<Scalars> sources, Object[] value
     return fields;
   }
 
+  /** Whether this is a line of CSV that has only separators. */
+  boolean isEmptyCsv() {
+    boolean isCsv = false;
+    for (int i = 0; i < values.length; i++) {
+      if (isOfCsv(i)) {
+        if (values[i] != null && !"".equals(values[i])) {
+          return false;
+        }
+        isCsv = true;
+      }
+    }
+    return isCsv;
+  }
+
   private boolean isOfCsv(int column) {
     return sources.get(column).syntax.isCsv() && sources.get(column).syntax != Rows.Syntax.FOLDER;
   }

@@ -19,6 +19,7 @@ import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.ChainRun;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.LocalRunner;
@@ -464,6 +465,9 @@ public final class Convert implements Chain {
     public void map(Long position, AnyRow row, Context<Object[], Nothing> context) {
       if (leftOut.isPresent() && leftOut.get().test(row, context.file())) {
         return;
+      } else if (whole.isPresent() && row.isEmptyCsv()) {
+        context.count(Counters.EMPTY_ROWS, 1); // it has no key, and spreadsheets leave such rows
+        return;
       }
       Object[] values = new Object[columns.size()];
       for (int i = 0; i < row.values().length; i++) {
@@ -513,7 +517,11 @@ public final class Convert implements Chain {
               Fault.of(Fault.Kind.BAD_INPUT, context.file() + ": " + value.getMessage()), value);
     }
 
-    private static String advice(Parameters parameters, Conversion.Aim aim) {
+    private String advice(Parameters parameters, Conversion.Aim aim) {
+      if (whole.isPresent()) {
+        return "; an upsert keeps the table's types, and -D csv.null, input.decimal or"
+            + " input.date-format says how the input writes its values";
+      }
       String model = parameters.get(MODEL, "");
       return model.isEmpty() || aim == Conversion.Aim.CHOSEN
           ? "; --type NAME=TYPE names another type"

@@ -430,7 +430,7 @@ final class MrJobCommands {
     @Option(
         names = "--like",
         paramLabel = "TABLE",
-        description = "Take the columns and types of this table of Parquet or Avro.")
+        description = "Take the columns and types of this table of Parquet, Delta Lake or Avro.")
     private String like;
 
     @Override
