@@ -249,7 +249,7 @@ class FloorsTest {
   void theNodeAndItsLauncherNameNoSystem() throws IOException {
     Path top = Path.of(System.getProperty("basedir", ".")).resolve("../..");
     List<Path> files = new ArrayList<>(List.of(top.resolve("troupe")));
-    for (String part : List.of("node", "ops", "metrics")) {
+    for (String part : List.of("node", "ops", "spec", "metrics")) {
       try (Stream<Path> list =
           Files.walk(top.resolve("cluster-app/src/main/java/dev/troupe/app/" + part))) {
         list.filter(Files::isRegularFile).forEach(files::add);
@@ -272,7 +272,13 @@ class FloorsTest {
    */
   @Test
   void packagesOfTheAppFormNoCycle() {
-    formNoCycle("dev.troupe.app.(\\w+\\.cli|\\w+).*");
+    formNoCycle("dev.troupe.app.(\\w+\\.cli|backup\\.services|ops\\.admin|\\w+).*");
+  }
+
+  /** Released types keep the packages {@code node} and {@code ops} both above and below these. */
+  @Test
+  void partsOfTheNodeAndOfOpsFormNoCycle() {
+    formNoCycle("dev.troupe.app.((?:node|ops)\\.\\w+)");
   }
 
   @Test

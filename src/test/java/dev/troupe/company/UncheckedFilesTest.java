@@ -48,7 +48,7 @@ class UncheckedFilesTest {
     /** A file keeps its exemption in the packages that were split from its own. */
     private String originalFile() {
       return file.replaceFirst("^(dev/troupe/app)/(\\w+/cli|options|files)/", "$1/cli/")
-          .replaceFirst("^(dev/troupe/app/node)/(formation|http)/", "$1/");
+          .replaceFirst("^(dev/troupe/app/(node|ops))/\\w+/", "$1/");
     }
 
     boolean existsIn(Path module) {

@@ -1,7 +1,7 @@
 package dev.troupe.app;
 
 import dev.troupe.app.cli.TroupeCommand;
-import dev.troupe.app.frangipani.BorrowedWorkstation;
+import dev.troupe.app.frangipani.SocketWorkstation;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.ops.CommandLane;
@@ -57,7 +57,7 @@ public final class Main {
     }
     CommandLane.prepare();
     if (group.equals("fs")) {
-      BorrowedWorkstation.prepare();
+      SocketWorkstation.prepare();
     } else if (ON_LANE.contains(command)) {
       CommandLane.readDefaults();
     } else if (group.equals("mr")) {

@@ -11,7 +11,9 @@ import javax.lang.model.SourceVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What Java's module path demands of the libraries. The trial {@code modules} starts them on it. */
+/**
+ * What Java's module path demands of the libraries. The trial {@code modules} starts them on it.
+ */
 @Tag("structure")
 class JavaModulesTest {
 

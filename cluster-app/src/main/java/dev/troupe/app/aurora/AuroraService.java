@@ -1,13 +1,13 @@
 package dev.troupe.app.aurora;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.HugeMethods;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.HugeMethods;
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.hrana.HranaPort;
 import dev.troupe.aurora.port.PortSettings;
@@ -41,7 +41,7 @@ import org.apache.pekko.annotation.InternalApi;
     simulations = "dev.troupe.app.aurora.cli.SimAuroraCommand",
     backup =
         @ServiceSpec.Backup(
-            by = "dev.troupe.app.backup.DatabaseBackup",
+            by = "dev.troupe.app.backup.services.DatabaseBackup",
             file = "aurora.db.gz",
             things = "pages"))
 public final class AuroraService implements DeclaredService {

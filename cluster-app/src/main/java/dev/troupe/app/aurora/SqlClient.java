@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.ServiceClient;
+import dev.troupe.app.ops.client.ServiceClient;
 import dev.troupe.aurora.AuroraNode;
 import java.io.EOFException;
 import java.io.IOException;

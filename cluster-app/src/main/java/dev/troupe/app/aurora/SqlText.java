@@ -2,7 +2,7 @@ package dev.troupe.app.aurora;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.Screen;
-import dev.troupe.app.ops.TextTable;
+import dev.troupe.app.TextTable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Base64;

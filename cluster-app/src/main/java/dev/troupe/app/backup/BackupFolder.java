@@ -6,8 +6,8 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Manifest.Part;
-import dev.troupe.app.ops.ServiceSpec;
-import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.shards.StoreNode;
 import java.io.Closeable;
@@ -36,7 +36,7 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public final class BackupFolder implements Closeable {
-  static final String SNAPSHOT_PREFIX = "troupe-backup-";
+  public static final String SNAPSHOT_PREFIX = "troupe-backup-";
 
   private static final String MARK = "troupe-backup";
   private static final String SUCCESSORS = "restored-into";
@@ -71,6 +71,7 @@ public final class BackupFolder implements Closeable {
       try {
         for (var constructor : ServiceSpecs.type(spec.by()).getDeclaredConstructors()) {
           if (constructor.getParameterCount() == arguments.length) {
+            constructor.setAccessible(true);
             return kind.cast(constructor.newInstance(arguments));
           }
         }
@@ -103,20 +104,6 @@ public final class BackupFolder implements Closeable {
     @Override
     public String toString() {
       return role;
-    }
-  }
-
-  /**
-   * Of one file system, or of another service, whose items or pages count as files.
-   *
-   * @param taken when its snapshot was
-   * @param bytes of all files
-   * @param copied bytes that this run has written
-   * @param lacking files that the backup could not read
-   */
-  public record Report(Instant taken, long files, long bytes, long copied, long lacking) {
-    Report(Instant taken, long files, long bytes, long copied) {
-      this(taken, files, bytes, copied, 0);
     }
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One line of a backup's list of files. What a file system does not have is 0 or null.
@@ -17,7 +18,8 @@ import java.util.Optional;
  * @param xattrs the extended attributes, if it has any
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record Entry(
+@InternalApi
+public record Entry(
     String path,
     Kind kind,
     long length,
@@ -33,7 +35,7 @@ record Entry(
     Integer device,
     List<Xattr> xattrs) {
 
-  Entry {
+  public Entry {
     // Gzip finds damage only at the list's end, so it must not be tripped over before.
     if (path == null || kind == null || !pieces.stream().allMatch(Pieces::isName)) {
       throw new IllegalArgumentException("a damaged entry");
@@ -41,7 +43,7 @@ record Entry(
   }
 
   /** Describes a file of GFS. */
-  Entry(
+  public Entry(
       String path,
       Kind kind,
       long length,
@@ -72,9 +74,9 @@ record Entry(
   }
 
   /** An extended attribute, with its value in Base64. A field of JSON cannot have every name. */
-  record Xattr(String name, String value) {}
+  public record Xattr(String name, String value) {}
 
-  enum Kind {
+  public enum Kind {
     FOLDER,
     FILE,
     RECORDS,
@@ -87,7 +89,7 @@ record Entry(
   }
 
   /** Where a restore builds the file, so that it appears whole. A second try finds it again. */
-  String draftPath() {
+  public String draftPath() {
     return path.substring(0, path.lastIndexOf('/')) + "/.troupe-" + Pieces.name(path) + ".part";
   }
 
@@ -97,27 +99,27 @@ record Entry(
   }
 
   /** Of a file or folder in GFS that was put as an object. */
-  Optional<String> objectMetadata() {
+  public Optional<String> objectMetadata() {
     return Optional.ofNullable(target)
         .filter(it -> it.contains(" "))
         .map(it -> it.split(" ", 2)[1]);
   }
 
   /** The {@link #target} in GFS. */
-  static String targetOf(long fileId, Optional<String> objectMetadata) {
+  public static String targetOf(long fileId, Optional<String> objectMetadata) {
     return objectMetadata
         .map(it -> fileId + " " + it)
         .orElse(fileId == 0 ? null : Long.toString(fileId));
   }
 
   /** With how many equal pieces both begin. */
-  int piecesInCommon(Entry other) {
+  public int piecesInCommon(Entry other) {
     int first = Arrays.mismatch(pieces.toArray(), other.pieces.toArray());
     return first < 0 ? pieces.size() : first;
   }
 
   /** The same for a folder in GFS, which keeps the owner and group that it has. */
-  Entry keeping(String itsOwner, String itsGroup, int itsPermission) {
+  public Entry keeping(String itsOwner, String itsGroup, int itsPermission) {
     return new Entry(
         path,
         kind,
@@ -134,11 +136,11 @@ record Entry(
   }
 
   /** A folder's present permission, without the rights that this entry lacks. */
-  int narrowing(int present) {
+  public int narrowing(int present) {
     return present & (permission | ~0777);
   }
 
-  Entry with(Xattr only) {
+  public Entry with(Xattr only) {
     return new Entry(
         path,
         kind,

@@ -2,12 +2,14 @@ package dev.troupe.app.backup;
 
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Words for the failure of one service. */
-final class Failures {
+@InternalApi
+public final class Failures {
   private Failures() {}
 
-  static String text(Exception failure) {
+  public static String text(Exception failure) {
     Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
     boolean namesOnlyAFile = cause instanceof FileSystemException disk && disk.getReason() == null;
     return namesOnlyAFile || cause.getMessage() == null ? cause.toString() : cause.getMessage();

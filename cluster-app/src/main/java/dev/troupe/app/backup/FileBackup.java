@@ -3,7 +3,6 @@ package dev.troupe.app.backup;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
-import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.ops.KnownCluster;
 import java.io.Closeable;

@@ -1,7 +1,6 @@
 package dev.troupe.app.backup;
 
 import dev.troupe.app.Screen;
-import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.Entry.Kind;
 import java.time.Instant;
 import java.util.Locale;

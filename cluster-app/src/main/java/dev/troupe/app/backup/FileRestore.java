@@ -2,7 +2,6 @@ package dev.troupe.app.backup;
 
 import dev.troupe.app.Parallel;
 import dev.troupe.app.Screen;
-import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.Entry.Kind;
 import java.io.IOException;
 import java.time.Instant;

@@ -2,12 +2,11 @@ package dev.troupe.app.backup;
 
 import dev.troupe.app.Parallel;
 import dev.troupe.app.Screen;
-import dev.troupe.app.backup.BackupFolder.Report;
+import dev.troupe.app.TextTable;
 import dev.troupe.app.backup.Entry.Kind;
 import dev.troupe.app.backup.FileService.Found;
 import dev.troupe.app.backup.Pieces.Piece;
 import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.TextTable;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.gfs.GfsException;
 import java.io.IOException;

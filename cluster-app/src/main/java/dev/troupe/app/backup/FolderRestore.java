@@ -2,7 +2,6 @@ package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.frangipani.FrangipaniService;
 import dev.troupe.frangipani.FrangipaniException;
@@ -22,7 +21,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class FolderRestore {
   private final BackupFolder folder;
   private final Selection selection;
-  private final Outcome outcome;
+  private final BackupListener outcome;
   private final Map<Service, Generation> sources = new TreeMap<>();
   private final Map<Service, Report> checked = new TreeMap<>();
   private final boolean whole;
@@ -41,7 +40,7 @@ public final class FolderRestore {
       Optional<Integer> number,
       List<Service> only,
       Selection selection,
-      Outcome outcome)
+      BackupListener outcome)
       throws IOException {
     this.folder = folder;
     this.selection = selection;

@@ -2,12 +2,11 @@ package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.backup.Manifest.Part;
 import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.ServiceSpec;
-import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -30,11 +29,11 @@ public final class FolderSave {
   private final BackupFolder folder;
   private final Generations generations;
   private final LiveCluster cluster;
-  private final Outcome outcome;
+  private final BackupListener outcome;
   private final Map<Service, Report> saved = new TreeMap<>();
   private final Map<String, String> failed = new TreeMap<>();
 
-  public FolderSave(BackupFolder folder, LiveCluster cluster, Outcome outcome) {
+  public FolderSave(BackupFolder folder, LiveCluster cluster, BackupListener outcome) {
     this.folder = folder;
     this.generations = folder.generations();
     this.cluster = cluster;

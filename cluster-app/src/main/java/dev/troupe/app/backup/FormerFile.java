@@ -4,7 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.VoterFolder;
+import dev.troupe.app.ops.local.VoterFolder;
 import dev.troupe.app.zk.Draft;
 import dev.troupe.raft.kv.BackupFile;
 import java.io.BufferedInputStream;

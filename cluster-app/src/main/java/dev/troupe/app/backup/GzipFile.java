@@ -14,15 +14,17 @@ import java.time.Instant;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** A file of a backup. Gzip gives it a checksum and a length, and any machine a way to read it. */
-final class GzipFile {
+@InternalApi
+public final class GzipFile {
   private static final int BUFFER = 64 << 10;
 
   /** Of MTIME in RFC 1952, which no checksum covers. */
   private static final int TIME_AT = 4;
 
-  interface Content {
+  public interface Content {
     void writeTo(OutputStream out) throws IOException;
   }
 
@@ -36,12 +38,12 @@ final class GzipFile {
   private GzipFile() {}
 
   /** The file gets its name when all of it is on disk. */
-  static void write(Path file, boolean compressed, Content content) throws IOException {
+  public static void write(Path file, boolean compressed, Content content) throws IOException {
     write(file, compressed, Instant.EPOCH, content);
   }
 
   /** The same, with a time in gzip's header. */
-  static void write(Path file, boolean compressed, Instant time, Content content)
+  public static void write(Path file, boolean compressed, Instant time, Content content)
       throws IOException {
     Path draft = file.resolveSibling(file.getFileName() + ".part");
     try {
@@ -59,7 +61,7 @@ final class GzipFile {
     }
   }
 
-  static Instant time(Path file) throws IOException {
+  public static Instant time(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file)) {
       ByteBuffer field = timeField();
       channel.read(field, TIME_AT);
@@ -72,7 +74,7 @@ final class GzipFile {
   }
 
   /** The stream fails, at its end at the latest, if the file is damaged. */
-  static InputStream open(Path file) throws IOException {
+  public static InputStream open(Path file) throws IOException {
     InputStream raw = Files.newInputStream(file);
     try {
       return new GZIPInputStream(raw, BUFFER);

@@ -9,8 +9,8 @@ import dev.troupe.app.frangipani.HostKeyRoutes;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeView;
-import dev.troupe.app.ops.ServiceClient;
 import dev.troupe.app.ops.StatusClient;
+import dev.troupe.app.ops.client.ServiceClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ record HostKeyBackup(Path file) {
   }
 
   /** The nodes whose routes the command reaches. */
-  private static List<NodeView> nodes(KnownCluster cluster, Outcome outcome) {
+  private static List<NodeView> nodes(KnownCluster cluster, BackupListener outcome) {
     List<NodeView> nodes =
         new StatusClient()
             .ask(cluster.places()).stream()
@@ -62,7 +62,7 @@ record HostKeyBackup(Path file) {
   }
 
   /** A failure costs no file's backup. */
-  void save(KnownCluster cluster, Outcome outcome) {
+  void save(KnownCluster cluster, BackupListener outcome) {
     try {
       ObjectNode all = Json.MAPPER.createObjectNode();
       for (NodeView node : nodes(cluster, outcome)) {
@@ -98,7 +98,7 @@ record HostKeyBackup(Path file) {
   }
 
   /** A cluster that is older than the backup keeps the keys that its clients know. */
-  void restore(LiveCluster cluster, Outcome outcome) {
+  void restore(LiveCluster cluster, BackupListener outcome) {
     try {
       JsonNode all = read();
       boolean isNew = cluster.beganAfter(GzipFile.time(file));

@@ -1,7 +1,6 @@
 package dev.troupe.app.backup;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
 import java.io.IOException;

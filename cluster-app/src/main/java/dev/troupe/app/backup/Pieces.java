@@ -12,18 +12,20 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The bytes of a backup's files. A piece is named after what its file system says of it, such as a
  * chunk's handle, so a later backup knows without reading it that it has it.
  */
-record Pieces(Path folder) {
+@InternalApi
+public record Pieces(Path folder) {
 
   /** Bytes that never change under their name. */
-  record Piece(String name, boolean compressed, GzipFile.Content content) {}
+  public record Piece(String name, boolean compressed, GzipFile.Content content) {}
 
   /** 32 hexadecimal digits. */
-  static String name(String identity) {
+  public static String name(String identity) {
     return UUID.nameUUIDFromBytes(NameBytes.encode(identity)).toString().replace("-", "");
   }
 
@@ -50,7 +52,7 @@ record Pieces(Path folder) {
     return Files.size(file);
   }
 
-  InputStream open(String name) throws IOException {
+  public InputStream open(String name) throws IOException {
     return GzipFile.open(file(name));
   }
 

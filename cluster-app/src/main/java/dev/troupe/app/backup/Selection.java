@@ -32,17 +32,17 @@ public record Selection(String path, String to) {
     return path.equals("/");
   }
 
-  boolean takes(String saved) {
+  public boolean takes(String saved) {
     return isWithin(saved, path);
   }
 
   /** The new path of one that it {@link #takes}. */
-  String moved(String saved) {
+  public String moved(String saved) {
     return to + saved.substring(path.length());
   }
 
   /** Whether the target lies below this folder, which the restore makes if it is missing. */
-  boolean leadsToTarget(String saved) {
+  public boolean leadsToTarget(String saved) {
     return !saved.equals(to) && isWithin(to, saved);
   }
 

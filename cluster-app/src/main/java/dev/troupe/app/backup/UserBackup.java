@@ -4,10 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.app.users.UserState;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.app.users.Withdrawals;

@@ -2,7 +2,7 @@ package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.CommandUser;
+import dev.troupe.app.ops.client.CommandUser;
 import dev.troupe.app.users.Credential;
 import dev.troupe.app.users.LiveUsers;
 import dev.troupe.app.users.RestoreRules.Step;
@@ -25,7 +25,7 @@ final class UserRestore implements Closeable {
   private final SavedUsers saved;
   private final UserPlan.Wish wish;
   private final LiveCluster cluster;
-  private final Outcome outcome;
+  private final BackupListener outcome;
   private final Consumer<String> notes;
   private final UsersClient client;
 
@@ -39,7 +39,7 @@ final class UserRestore implements Closeable {
       SavedUsers saved,
       UserPlan.Wish wish,
       LiveCluster cluster,
-      Outcome outcome,
+      BackupListener outcome,
       Consumer<String> notes)
       throws IOException {
     this.saved = saved;

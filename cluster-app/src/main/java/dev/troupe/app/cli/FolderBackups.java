@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder;
-import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.BackupFolder.Service;
+import dev.troupe.app.backup.BackupListener;
 import dev.troupe.app.backup.Catalog;
 import dev.troupe.app.backup.Clients;
 import dev.troupe.app.backup.FolderRestore;
 import dev.troupe.app.backup.FolderSave;
 import dev.troupe.app.backup.LiveCluster;
-import dev.troupe.app.backup.Outcome;
+import dev.troupe.app.backup.Report;
 import dev.troupe.app.backup.Selection;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.users.UsersClient;
@@ -117,7 +117,7 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
 
   private record Printer(
       BackupCommands.Base command, Screen screen, BiFunction<Service, Report, String> ending)
-      implements Outcome {
+      implements BackupListener {
     @Override
     public void done(Service service, int generation, Report report) {
       ObjectNode json =

@@ -2,11 +2,11 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.AdminFile;
-import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.LoginFile;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.admin.AdminFile;
+import dev.troupe.app.ops.admin.LoginFile;
+import dev.troupe.app.ops.client.CommandUser;
 import dev.troupe.cluster.PrivateFolder;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,12 +2,12 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.AdminTunnel;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.LoginFile;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.StatusClient;
+import dev.troupe.app.ops.admin.AdminTunnel;
+import dev.troupe.app.ops.admin.LoginFile;
 import dev.troupe.app.options.LocalOptions;
 import java.io.IOException;
 import java.util.concurrent.Callable;

@@ -1,9 +1,9 @@
 package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ops.ServiceSpec;
-import dev.troupe.app.ops.ServiceSpec.Rights;
-import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec.Rights;
+import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.net.users.Right;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.troupe.app.cli;
 
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.spec.ServiceSpecs;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;

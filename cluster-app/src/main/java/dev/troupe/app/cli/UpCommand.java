@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.kv.cli.ShardsCommand;
-import dev.troupe.app.node.AllServices;
+import dev.troupe.app.node.ServiceCatalog;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.ops.AddedRoles;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.DeclaredPort;
@@ -20,11 +19,12 @@ import dev.troupe.app.ops.NodeLauncher;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Processes;
-import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.app.ops.StatusTable;
+import dev.troupe.app.ops.local.AddedRoles;
 import dev.troupe.app.options.ClusterOptions;
 import dev.troupe.app.options.TimeLimit;
+import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.shards.Shards;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -129,7 +129,8 @@ final class UpCommand implements Callable<Integer> {
       throw CommandFailure.usage("--groups must be 1 to " + Shards.MOST_GROUPS + ", not " + groups);
     }
     if (!with.isEmpty()) {
-      Optional<String> refusal = AllServices.refusal(AddedRoles.configured(options.data()), with);
+      Optional<String> refusal =
+          ServiceCatalog.refusal(AddedRoles.configured(options.data()), with);
       if (refusal.isPresent()) {
         throw CommandFailure.usage("--with: " + refusal.get());
       }
@@ -305,7 +306,7 @@ final class UpCommand implements Callable<Integer> {
   private static void printAddedPorts(PrintWriter out, NodeView node) {
     Set<String> added = new HashSet<>();
     node.services().fieldNames().forEachRemaining(added::add);
-    added.removeAll(AllServices.usual());
+    added.removeAll(ServiceCatalog.usual());
     for (DeclaredPort port : DeclaredPort.forClients()) {
       if (added.contains(port.role())) {
         out.println(

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.MembersClient;
 import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.ServiceClient;
+import dev.troupe.app.ops.client.ServiceClient;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;

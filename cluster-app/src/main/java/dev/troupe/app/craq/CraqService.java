@@ -7,7 +7,7 @@ import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.CraqSettings;
@@ -32,7 +32,7 @@ import org.apache.pekko.annotation.InternalApi;
     simulations = "dev.troupe.app.craq.cli.SimCraqCommand",
     backup =
         @ServiceSpec.Backup(
-            by = "dev.troupe.app.backup.ItemBackup",
+            by = "dev.troupe.app.backup.services.ItemBackup",
             file = "craq.gz",
             things = "items"))
 public final class CraqService implements DeclaredService {

@@ -11,7 +11,7 @@ import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.Roster;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.cluster.Masters;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
@@ -39,7 +39,7 @@ import java.util.function.Consumer;
     simulations = "dev.troupe.app.frangipani.cli.SimFrangipaniCommand",
     backup =
         @ServiceSpec.Backup(
-            by = "dev.troupe.app.backup.FrangipaniBackup",
+            by = "dev.troupe.app.backup.services.FrangipaniBackup",
             file = "frangipani",
             things = "files"))
 public final class FrangipaniService implements DeclaredService {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.TextTable;
+import dev.troupe.app.TextTable;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.mount.FuseMount;
 import dev.troupe.frangipani.mount.MountPoint;

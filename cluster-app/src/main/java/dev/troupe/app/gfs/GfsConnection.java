@@ -2,9 +2,9 @@ package dev.troupe.app.gfs;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ops.CommandLane;
-import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.client.DataPortAccess;
 import dev.troupe.app.socket.Call;
 import dev.troupe.app.socket.Fallback;
 import dev.troupe.app.socket.SocketClient;
@@ -36,7 +36,7 @@ public final class GfsConnection implements AutoCloseable {
 
   private final Supplier<CommandLane> lane;
   private final Gfs gfs;
-  private final Optional<BorrowedGfs> borrowed;
+  private final Optional<SocketGfs> borrowed;
 
   /** Null until a path needs it. */
   private Home home;
@@ -59,7 +59,7 @@ public final class GfsConnection implements AutoCloseable {
     this.borrowed = Optional.empty();
   }
 
-  private GfsConnection(BorrowedGfs node) {
+  private GfsConnection(SocketGfs node) {
     this.lane = () -> node.lane().lane.get();
     this.gfs = node.gfs();
     this.borrowed = Optional.of(node);
@@ -79,7 +79,7 @@ public final class GfsConnection implements AutoCloseable {
    */
   @InternalApi
   public static GfsConnection throughNode(KnownCluster cluster) {
-    if (!CommandUser.mayUseDataPort(cluster)) {
+    if (!DataPortAccess.mayUseDataPort(cluster)) {
       return throughGateway(cluster);
     }
     for (Place node : cluster.places()) {
@@ -87,7 +87,7 @@ public final class GfsConnection implements AutoCloseable {
           SocketClient.to(
               GfsSocket.path(node.data(), node.name(), node.http()), SocketClient.LIMITS);
       if (socket.isPresent()) {
-        return new GfsConnection(new BorrowedGfs(socket.get(), () -> open(cluster)));
+        return new GfsConnection(new SocketGfs(socket.get(), () -> open(cluster)));
       }
     }
     return open(cluster);
@@ -107,7 +107,7 @@ public final class GfsConnection implements AutoCloseable {
 
   /** Sends all further calls over the data lane, where they do not block. */
   void useLane() {
-    borrowed.ifPresent(BorrowedGfs::lane);
+    borrowed.ifPresent(SocketGfs::lane);
   }
 
   Optional<ByteString> readThroughNode(FileStatus file) {

@@ -7,10 +7,10 @@ import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.node.RetiringNodes;
+import dev.troupe.app.node.membership.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodeView;
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.gfs.ChunkServerSettings;
@@ -44,7 +44,10 @@ import java.util.stream.Stream;
       "dev.troupe.app.gfs.cli.SimSingletonCommand"
     },
     backup =
-        @ServiceSpec.Backup(by = "dev.troupe.app.backup.GfsBackup", file = "gfs", things = "files"))
+        @ServiceSpec.Backup(
+            by = "dev.troupe.app.backup.services.GfsBackup",
+            file = "gfs",
+            things = "files"))
 public final class GfsService implements DeclaredService {
 
   /** Its role. */

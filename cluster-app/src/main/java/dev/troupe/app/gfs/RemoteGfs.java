@@ -4,7 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.gateway.GatewayClient;
 import dev.troupe.app.gateway.GatewayClient.Reply;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.ServiceClient;
+import dev.troupe.app.ops.client.ServiceClient;
 import dev.troupe.gfs.Balancing;
 import dev.troupe.gfs.CheckedFiles;
 import dev.troupe.gfs.ChunkServerUsage;

@@ -3,9 +3,9 @@ package dev.troupe.app.mapreduce;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.OwnThread;
 import dev.troupe.app.gfs.GfsConnection;
-import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.client.DataPortAccess;
 import dev.troupe.app.socket.Call;
 import dev.troupe.app.socket.Fallback;
 import dev.troupe.app.socket.SocketClient;
@@ -74,7 +74,7 @@ public final class JobClient implements AutoCloseable {
 
   /** With a login, through any node; else through the first whose socket this process can reach. */
   public static Optional<JobClient> throughNode(KnownCluster cluster) {
-    if (!CommandUser.mayUseDataPort(cluster)) {
+    if (!DataPortAccess.mayUseDataPort(cluster)) {
       Remote remote = new Remote(new RemoteJobs(cluster), GfsConnection.throughGateway(cluster));
       return Optional.of(
           new JobClient(

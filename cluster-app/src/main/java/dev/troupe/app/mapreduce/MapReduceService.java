@@ -5,7 +5,7 @@ import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.MapReduceSettings;

@@ -1,7 +1,7 @@
 package dev.troupe.app.node;
 
 import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Pinning;
+import dev.troupe.app.spec.Pinning;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package dev.troupe.app.node;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** A setting that cannot be used; the message names the key. Ends the start with exit status 2. */
 public final class BadSetting extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -7,7 +9,8 @@ public final class BadSetting extends RuntimeException {
   /**
    * @param message names the key already
    */
-  BadSetting(String message) {
+  @InternalApi
+  public BadSetting(String message) {
     super(message);
   }
 

@@ -1,6 +1,6 @@
 package dev.troupe.app.node;
 
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
 

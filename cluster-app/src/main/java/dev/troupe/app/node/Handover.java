@@ -29,7 +29,7 @@ public record Handover(State state, String words) {
     return new Handover(State.valueOf(answer.state().name()), answer.words());
   }
 
-  dev.troupe.cluster.voters.Handover forLibrary() {
+  public dev.troupe.cluster.voters.Handover forLibrary() {
     return new dev.troupe.cluster.voters.Handover(
         dev.troupe.cluster.voters.Handover.State.valueOf(state.name()), words);
   }

@@ -1,7 +1,7 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.ops.Pinning;
+import dev.troupe.app.spec.Pinning;
 import dev.troupe.net.Network;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * Runs the participants of which a cluster has one: the master of GFS, the registry of jobs,
- * Petal's manager and the lock server. They follow the leader of the {@link MasterGroup}, or are
+ * Petal's manager and the lock server. They follow the leader of the {@code MasterGroup}, or are
  * pinned to a node with its local journal.
  */
 public interface Masters {

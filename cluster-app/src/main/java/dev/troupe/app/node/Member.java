@@ -33,7 +33,7 @@ public record Member(
 
   /** One that has the usual roles. */
   public Member(String name, String host, int clusterPort, int redisPort) {
-    this(name, host, clusterPort, redisPort, AllServices.usual());
+    this(name, host, clusterPort, redisPort, ServiceCatalog.usual());
   }
 
   /** The address of its ActorSystem. */

@@ -6,9 +6,16 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.kv.Password;
+import dev.troupe.app.node.masters.MasterGroup;
+import dev.troupe.app.node.masters.RemoteMasters;
+import dev.troupe.app.node.membership.MemberDirectory;
+import dev.troupe.app.node.settings.HeapBudget;
+import dev.troupe.app.node.settings.KnownKeys;
+import dev.troupe.app.node.settings.OwnCertificate;
+import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.ConfigFiles;
-import dev.troupe.app.ops.FoundPlace;
-import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.ops.local.FoundPlace;
+import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.journal.JournalSettings;
 import dev.troupe.net.tls.MutualTls;
 import dev.troupe.replicated.RaftJournal;
@@ -106,7 +113,7 @@ public final class NodeConfig {
             .withValue("troupe.redis.password", text(password(settings)));
     Config shared =
         withinHeap(
-            withBoundedPlugins(withMasters(AllServices.complete(all, settings), settings)),
+            withBoundedPlugins(withMasters(ServiceCatalog.complete(all, settings), settings)),
             settings);
     return settings.tls().map(tls -> withTls(shared, tls)).orElse(shared);
   }
@@ -171,7 +178,8 @@ public final class NodeConfig {
 
   /** How this node's services share its heap. */
   static HeapBudget heap(Config config, NodeSettings settings) {
-    return AllServices.heap(config, settings, settings.roles(), Runtime.getRuntime().maxMemory());
+    return ServiceCatalog.heap(
+        config, settings, settings.roles(), Runtime.getRuntime().maxMemory());
   }
 
   /**
@@ -183,7 +191,7 @@ public final class NodeConfig {
   public static void checkParts(Config complete) {
     OwnCertificate.check(complete);
     try {
-      AllServices.check(complete);
+      ServiceCatalog.check(complete);
       JournalSettings.from(complete.getConfig("troupe.journal"));
     } catch (IllegalArgumentException | ConfigException e) {
       throw new BadSetting(e.getMessage());
@@ -199,9 +207,9 @@ public final class NodeConfig {
   private static List<String> roles(Config config, NodeSettings settings) {
     List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
     roles.addAll(MemberDirectory.clusterRoles(settings));
-    roles.addAll(MastersElsewhere.clusterRoles(config, settings));
+    roles.addAll(RemoteMasters.clusterRoles(config, settings));
     try {
-      roles.addAll(AllServices.announcements(config, settings));
+      roles.addAll(ServiceCatalog.announcements(config, settings));
     } catch (ConfigException e) {
       throw new BadSetting(e.getMessage());
     }

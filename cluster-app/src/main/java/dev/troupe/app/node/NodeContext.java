@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.net.Network;
 import dev.troupe.net.port.PortAccess;
@@ -48,7 +49,8 @@ public record NodeContext(
     return clientTls(port, settings.tls().map(TlsFiles::ca));
   }
 
-  Consumer<ChannelPipeline> clientTls(String port, Optional<Path> ca) throws BadTlsFile {
+  @InternalApi
+  public Consumer<ChannelPipeline> clientTls(String port, Optional<Path> ca) throws BadTlsFile {
     SettingsReader in = new SettingsReader(system.settings().config());
     Optional<PemFiles> files =
         in.redisTls().map(own -> new PemFiles(own.certificate(), own.key(), ca));

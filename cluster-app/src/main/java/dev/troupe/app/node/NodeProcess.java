@@ -5,16 +5,19 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.node.http.AdminPort;
-import dev.troupe.app.node.http.MonitoringSettings;
 import dev.troupe.app.node.http.NodeHttp;
 import dev.troupe.app.node.http.StatusJson;
+import dev.troupe.app.node.settings.AdminPortSetting;
+import dev.troupe.app.node.settings.MonitoringSettings;
+import dev.troupe.app.node.settings.PortClaim;
+import dev.troupe.app.node.store.Relocation;
 import dev.troupe.app.ops.LockFile;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.PidFile;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.cluster.PrivateFolder;
+import dev.troupe.shards.StoreNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +75,7 @@ public final class NodeProcess {
   private static void checkParts(Config config, NodeSettings settings) {
     try {
       MonitoringSettings.of(config, settings);
-      AdminPort.number(config, settings);
+      AdminPortSetting.number(config, settings);
       NodeSystem.auditSettings(config);
       NodeConfig.checkParts(NodeConfig.complete(config, settings));
     } catch (BadSetting e) {
@@ -101,7 +104,7 @@ public final class NodeProcess {
   /** Its ports but for that of the store, if the node does not play it. */
   private static Map<NodePort, Integer> opened(NodeSettings settings) {
     Map<NodePort, Integer> ports = new EnumMap<>(settings.ports());
-    if (!settings.roles().contains(StoreService.NAME)) {
+    if (!settings.roles().contains(StoreNode.ROLE)) {
       ports.remove(NodePort.REDIS);
     }
     return ports;

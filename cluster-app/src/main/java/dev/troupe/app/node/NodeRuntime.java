@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.settings.ChosenPort;
 import dev.troupe.journal.DamagedJournalException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.http.HttpLogins;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.net.users.Login;
@@ -66,7 +65,7 @@ public interface NodeService {
     return List.of();
   }
 
-  /** Bytes of the heap that it may take, by its settings; see {@link HeapBudget}. */
+  /** Bytes of the heap that it may take, by its settings; see {@code HeapBudget}. */
   default long heapBytes(Config config) {
     return 0;
   }
@@ -77,7 +76,7 @@ public interface NodeService {
   }
 
   /**
-   * Bytes that it takes only while clients use it. They come out of the spare part of the {@link
+   * Bytes that it takes only while clients use it. They come out of the spare part of the {@code
    * HeapBudget}, so the store keeps the room for its keys.
    */
   default long spareHeapBytes(Config config) {
@@ -158,7 +157,23 @@ public interface NodeService {
     /** The same route for other users. */
     @InternalApi
     default Route permitting(BiPredicate<Login, HttpRequest> rule) {
-      return new HttpLogins.Permitting(this, rule);
+      Route route = this;
+      return new Route() {
+        @Override
+        public CompletionStage<HttpResponse> answer(HttpRequest request) {
+          return route.answer(request);
+        }
+
+        @Override
+        public boolean isPage() {
+          return route.isPage();
+        }
+
+        @Override
+        public boolean permits(Login user, HttpRequest request) {
+          return rule.test(user, request);
+        }
+      };
     }
 
     /** Whether the links of the port's own pages may lead here. Such a route changes nothing. */
@@ -179,7 +194,7 @@ public interface NodeService {
 
     /**
      * Whether it holds no data and serves no client on this node. Until its first use Raft's logs
-     * borrow its part of the {@link HeapBudget}. Asked a few times a second.
+     * borrow its part of the {@code HeapBudget}. Asked a few times a second.
      */
     default boolean isUnused() {
       return false;

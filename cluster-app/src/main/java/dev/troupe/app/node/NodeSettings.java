@@ -2,10 +2,12 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.raft.MemberAddresses;
+import dev.troupe.shards.StoreNode;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -59,7 +61,7 @@ public record NodeSettings(
   public static final String SYSTEM = "troupe";
 
   /** Where all these settings are. */
-  public static final String SECTION = "troupe.node";
+  public static final String SECTION = SettingsReader.SECTION;
 
   /** How many nodes {@code members} may list. Nodes without a vote do not count. */
   public static final int MAX_MEMBERS = 9;
@@ -192,7 +194,8 @@ public record NodeSettings(
   }
 
   /** The same with a port that the node has chosen itself. */
-  NodeSettings with(DeclaredPort port, int number) {
+  @InternalApi
+  public NodeSettings with(DeclaredPort port, int number) {
     SortedMap<DeclaredPort, Integer> all = new TreeMap<>(allPorts);
     all.put(port, number);
     return new NodeSettings(
@@ -227,8 +230,8 @@ public record NodeSettings(
     Seeds seeds = Seeds.read(in);
     SortedMap<String, Member> members =
         seeds.isEmpty()
-            ? in.members(redis, cluster)
-            : new TreeMap<>(Map.of(name, in.alone(name, seeds, redis, cluster)));
+            ? new MembersReader(in).members(redis, cluster)
+            : new TreeMap<>(Map.of(name, new MembersReader(in).alone(name, seeds, redis, cluster)));
     Member self = members.get(name);
     in.require(self != null, "members", "does not list this node, '" + name + "'");
     in.require(
@@ -276,9 +279,7 @@ public record NodeSettings(
             SECTION + ".tls.certificate",
             where + "the cluster port demands mutual TLS (tls.certificate, tls.key, tls.ca)");
       }
-      if (passwordFile.isEmpty()
-          && !loginRequired
-          && (votes || roles().contains(StoreService.NAME))) {
+      if (passwordFile.isEmpty() && !loginRequired && (votes || roles().contains(StoreNode.ROLE))) {
         throw new BadSetting(
             SECTION + ".redis-password-file", where + "the Redis port demands a password");
       }

@@ -1,6 +1,6 @@
 package dev.troupe.app.node;
 
-import dev.troupe.app.node.http.MembersHttp;
+import dev.troupe.app.node.store.Relocation;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.GroupClient;
@@ -19,6 +19,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -72,7 +73,8 @@ public final class RoleGroup implements AutoCloseable {
    *
    * @param member is given the members of its {@link GroupSpec}, and whether it joins
    */
-  <T> T startBy(BiFunction<SortedMap<String, String>, Boolean, T> member) {
+  @InternalApi
+  public <T> T startBy(BiFunction<SortedMap<String, String>, Boolean, T> member) {
     T started = member.apply(first, joins);
     looking = Raft.get(system).followStatus(this::follow);
     return started;
@@ -105,7 +107,8 @@ public final class RoleGroup implements AutoCloseable {
     return find(groups, voters.group()).orElseThrow();
   }
 
-  static Optional<RaftStatus> find(List<RaftStatus> groups, String name) {
+  @InternalApi
+  public static Optional<RaftStatus> find(List<RaftStatus> groups, String name) {
     return groups.stream().filter(member -> member.group().equals(name)).findFirst();
   }
 
@@ -140,7 +143,7 @@ public final class RoleGroup implements AutoCloseable {
         .put("term", own.term())
         .put("commit", own.commit())
         .put("applied", own.applied());
-    MembersHttp.put(status.details(), own.configuration());
+    ConfigurationJson.put(status.details(), own.configuration());
     return status;
   }
 

@@ -3,12 +3,13 @@ package dev.troupe.app.node;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.shards.StoreNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -27,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * its log says who is in the cluster, so {@code troupe members} changes all these groups.
  */
 public record RoleVoters(String group, String role) {
-  static final RoleVoters MASTERS = new RoleVoters(MasterGroup.NAME, ServiceSpecs.mastersRole());
+  @InternalApi
+  public static final RoleVoters MASTERS = new RoleVoters("masters", ServiceSpecs.mastersRole());
 
   /** ZooKeeper's own group. Only the released API keeps it here. */
   public static final RoleVoters ZOOKEEPER = new RoleVoters("zookeeper", "zookeeper");
@@ -35,17 +38,19 @@ public record RoleVoters(String group, String role) {
   /** In place of a role, for a group in which all voters vote. */
   private static final String ANY_ROLE = "";
 
-  static final RoleVoters USERS = new RoleVoters(UsersClient.NAME, ANY_ROLE);
+  @InternalApi public static final RoleVoters USERS = new RoleVoters(UsersClient.NAME, ANY_ROLE);
 
-  static final List<String> GROUPS =
+  @InternalApi
+  public static final List<String> GROUPS =
       Stream.concat(
-              Stream.of(MasterGroup.NAME, UsersClient.NAME), ServiceSpecs.withOwnGroup().stream())
+              Stream.of(MASTERS.group(), UsersClient.NAME), ServiceSpecs.withOwnGroup().stream())
           .toList();
 
   private static final Duration STORE_RECOVERY = Duration.ofMinutes(2);
 
   /** Whether the voters of a group of this name are kept so. */
-  static boolean keep(String group) {
+  @InternalApi
+  public static boolean keep(String group) {
     return GROUPS.contains(group);
   }
 
@@ -53,7 +58,8 @@ public record RoleVoters(String group, String role) {
    * A node without the role notes the first voters all the same. Should it get the role later, it
    * then joins their group, and does not found a second one.
    */
-  void noteOthers(NodeSettings node, Raft raft) throws IOException {
+  @InternalApi
+  public void noteOthers(NodeSettings node, Raft raft) throws IOException {
     if (!node.roles().contains(role)
         && node.members().values().stream().anyMatch(other -> other.roles().contains(role))) {
       first(node, raft);
@@ -118,7 +124,7 @@ public record RoleVoters(String group, String role) {
       boolean joins = node.joins() && member.name().equals(node.name());
       if (!role.equals(ANY_ROLE) && !member.roles().contains(role)) {
         voters.remove(member.name());
-      } else if (!joins && (store.isEmpty() || !member.roles().contains(StoreService.NAME))) {
+      } else if (!joins && (store.isEmpty() || !member.roles().contains(StoreNode.ROLE))) {
         voters.put(member.name(), member.address());
       }
     }
@@ -140,12 +146,12 @@ public record RoleVoters(String group, String role) {
     SortedMap<String, String> now = own.configuration().voters();
     SortedMap<String, String> wanted = new TreeMap<>(now);
     for (Member member : node.members().values()) {
-      if (!member.roles().contains(StoreService.NAME)) {
+      if (!member.roles().contains(StoreNode.ROLE)) {
         wanted.put(member.name(), member.address());
       }
     }
     if (store.isPresent()) {
-      wanted.keySet().removeIf(name -> plays(node, seen, name, StoreService.NAME));
+      wanted.keySet().removeIf(name -> plays(node, seen, name, StoreNode.ROLE));
       wanted.putAll(node.addresses().resolve(store.get().configuration().voters()));
     } else {
       wanted
@@ -185,7 +191,8 @@ public record RoleVoters(String group, String role) {
   }
 
   /** By what a node says of itself, else by the settings; a node that neither knows plays all. */
-  static boolean plays(
+  @InternalApi
+  public static boolean plays(
       NodeSettings node, Map<String, ClusterDirectory.Node> seen, String name, String role) {
     if (role.equals(ANY_ROLE)) {
       return true;

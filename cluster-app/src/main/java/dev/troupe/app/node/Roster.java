@@ -1,9 +1,12 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.node.membership.NonVoterList;
+import dev.troupe.app.node.membership.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.shards.StoreNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,13 +70,13 @@ public final class Roster implements AutoCloseable {
     seen.values().stream().filter(ClusterDirectory.Node::votes).forEach(it -> all.add(it.name()));
     Optional<Configuration> group =
         RoleGroup.find(groups, ClusterView.STORE)
-            .or(() -> RoleGroup.find(groups, MasterGroup.NAME))
+            .or(() -> RoleGroup.find(groups, RoleVoters.MASTERS.group()))
             .map(RaftStatus::configuration);
     if (group.isPresent()) {
       if (group.get().isEmpty()) {
         return Optional.empty();
       }
-      all.removeIf(name -> RoleVoters.plays(node, seen, name, StoreService.NAME));
+      all.removeIf(name -> RoleVoters.plays(node, seen, name, StoreNode.ROLE));
       all.addAll(group.get().voters().keySet());
     }
     all.removeIf(name -> !RoleVoters.plays(node, seen, name, role));

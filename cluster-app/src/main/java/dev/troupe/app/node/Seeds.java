@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.Place;
 import java.io.IOException;
 import java.io.UncheckedIOException;

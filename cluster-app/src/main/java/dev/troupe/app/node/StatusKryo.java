@@ -1,5 +1,7 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.node.health.StatusExchange;
+import dev.troupe.app.node.membership.NonVoterList;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 

@@ -1,5 +1,7 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.node.services.PlayedServices;
+import dev.troupe.app.node.store.StoreService;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

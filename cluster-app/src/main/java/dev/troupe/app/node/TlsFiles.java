@@ -14,7 +14,8 @@ import org.apache.pekko.annotation.InternalApi;
  */
 public record TlsFiles(Path certificate, Path key, Path ca) {
 
-  PemFiles forClients() {
+  @InternalApi
+  public PemFiles forClients() {
     return new PemFiles(certificate, key, Optional.empty());
   }
 

@@ -1,6 +1,10 @@
 /**
- * A node: its settings, services and membership. The packages below have the cluster's {@code
- * formation} and the {@code http} ports.
+ * A node: its process, its settings, and what it gives to a service. Begin at {@code NodeProcess}
+ * and {@code NodeService}.
+ *
+ * <p>Each package below uses only those before it: {@code settings}, {@code health}, {@code store},
+ * {@code membership}, {@code masters}, {@code formation}, {@code services}, {@code http}. Released
+ * types keep this package, so it has both what they all use and the process that starts them.
  *
  * <p>Beside the systems' data, a node's folder has these small files:
  *

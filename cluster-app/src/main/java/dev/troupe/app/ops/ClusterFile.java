@@ -36,7 +36,7 @@ public record ClusterFile(
     LaterNodes later) {
 
   /** From which the ports of a cluster are counted that is given no other; a node's own, too. */
-  public static final int USUAL_BASE_PORT = 7400;
+  public static final int USUAL_BASE_PORT = DeclaredPort.USUAL_BASE_PORT;
 
   /** How many voters one machine may have. */
   public static final int MAX_NODES = 9;

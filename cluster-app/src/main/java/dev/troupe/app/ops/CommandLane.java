@@ -2,6 +2,10 @@ package dev.troupe.app.ops;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.app.ops.client.CommandUser;
+import dev.troupe.app.ops.client.DataPortAccess;
+import dev.troupe.app.ops.client.LaneNodes;
+import dev.troupe.app.ops.client.WithoutManifests;
 import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
@@ -75,7 +79,7 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
   public static CommandLane open(KnownCluster cluster, String role, String actor) {
     // Reading the defaults of all libraries takes as long as finding the nodes.
     CompletableFuture<Config> config = CompletableFuture.supplyAsync(() -> config(role));
-    CommandUser.requireAdministrator(cluster);
+    DataPortAccess.requireAdministrator(cluster);
     List<Address> nodes = LaneNodes.of(cluster, role, actor);
     LaneSettings plain = LaneSettings.client(name(cluster));
     LaneSettings self = LaneNodes.tls(cluster).map(plain::withTls).orElse(plain);

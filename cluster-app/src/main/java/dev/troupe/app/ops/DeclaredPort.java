@@ -1,5 +1,7 @@
 package dev.troupe.app.ops;
 
+import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpecs;
 import java.net.BindException;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +15,8 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record DeclaredPort(String name, int number, String role, String section)
     implements Comparable<DeclaredPort> {
+
+  static final int USUAL_BASE_PORT = 7400;
 
   private static final DeclaredPort CLUSTER = new DeclaredPort("cluster", 7412, "", "");
   private static final List<DeclaredPort> OF_THE_NODE =
@@ -66,7 +70,7 @@ public record DeclaredPort(String name, int number, String role, String section)
 
   /** Its usual number on node {@code i} of a machine, counted from 1. */
   public int at(int basePort, int i) {
-    return number + basePort - ClusterFile.USUAL_BASE_PORT + Place.PORTS_A_NODE * (i - 1);
+    return number + basePort - USUAL_BASE_PORT + Place.PORTS_A_NODE * (i - 1);
   }
 
   /** The failure to open it, which names its setting. */

@@ -4,6 +4,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ops.local.AddedRoles;
+import dev.troupe.app.spec.Pinning;
+import dev.troupe.app.spec.ServiceSpecs;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -55,7 +58,7 @@ public final class KeptNodes {
   }
 
   private static Config settings(ClusterFile cluster) {
-    return ConfigFiles.parseIfThere(cluster.data().resolve(NodeConfigWriter.COMMON_FILE))
+    return ConfigFiles.parseIfThere(cluster.data().resolve(AddedRoles.COMMON_FILE))
         .withFallback(ConfigFactory.defaultReference())
         .resolve();
   }

@@ -1,6 +1,7 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.ops.client.NodeRoutes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

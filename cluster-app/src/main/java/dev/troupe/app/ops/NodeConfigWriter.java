@@ -1,5 +1,8 @@
 package dev.troupe.app.ops;
 
+import dev.troupe.app.ops.local.AddedRoles;
+import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.cluster.PrivateFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +18,7 @@ import java.util.stream.Stream;
 public final class NodeConfigWriter {
 
   /** Below the cluster's folder: the user's own settings for every node. */
-  public static final String COMMON_FILE = "troupe.conf";
+  public static final String COMMON_FILE = AddedRoles.COMMON_FILE;
 
   /** The resource with the node's own keys; {@link SettingsTemplate} adds those of its services. */
   public static final String TEMPLATE = "/troupe-template.conf";

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.local.FoundPlace;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a client command reads in the configuration file of a node on this machine. The node itself
@@ -30,7 +32,8 @@ public final class NodeFile {
   private static final Set<String> ANY_HOST = Set.of("0.0.0.0", "::");
 
   /** Where a node listens that is not told otherwise: the same as the first one of {@code up}. */
-  static final Place USUAL = Place.of(Path.of(""), ClusterFile.USUAL_BASE_PORT, 1);
+  @InternalApi
+  public static final Place USUAL = Place.of(Path.of(""), ClusterFile.USUAL_BASE_PORT, 1);
 
   private final Path file;
   private final Config node;
@@ -129,7 +132,8 @@ public final class NodeFile {
   }
 
   /** Where a node is, by its own answer to GET /status. */
-  static Place place(JsonNode status) {
+  @InternalApi
+  public static Place place(JsonNode status) {
     Path data = Path.of(status.path("data").asText());
     Map<NodePort, Integer> ports =
         ports((port, usual) -> status.path("ports").path(port.key()).asInt(usual));

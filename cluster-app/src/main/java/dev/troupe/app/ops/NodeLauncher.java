@@ -2,6 +2,9 @@ package dev.troupe.app.ops;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.local.AddedRoles;
+import dev.troupe.app.ops.local.DefaultHeap;
+import dev.troupe.app.spec.ServiceSpecs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +66,7 @@ public final class NodeLauncher {
   /**
    * By default C2 compiles the same paths through Pekko, Kryo and Netty into many callers, and
    * takes a third of a node's processor time for minutes. These limits halve its work. Code that
-   * was WebAssembly needs the inlining, so nodes with {@link HugeMethods} keep the defaults.
+   * was WebAssembly needs the inlining, so nodes with {@code HugeMethods} keep the defaults.
    */
   private static final List<String> LESS_INLINING =
       List.of("-XX:FreqInlineSize=120", "-XX:InlineSmallCode=800", "-XX:MaxInlineLevel=8");

@@ -1,5 +1,6 @@
 package dev.troupe.app.ops;
 
+import dev.troupe.app.ops.local.ProcessStart;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

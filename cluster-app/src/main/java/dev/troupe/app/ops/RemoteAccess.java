@@ -20,13 +20,13 @@ import org.apache.pekko.annotation.InternalApi;
 public record RemoteAccess(
     int port, Path ca, Optional<LaneSettings.Tls> files, SSLContext tls, SSLSocketFactory sockets) {
 
-  static RemoteAccess of(int port, LaneSettings.Tls files) throws BadTlsFile {
+  public static RemoteAccess of(int port, LaneSettings.Tls files) throws BadTlsFile {
     SSLContext tls =
         ClientTls.mutual(new PemFiles(files.certificate(), files.key(), Optional.of(files.ca())));
     return new RemoteAccess(port, files.ca(), Optional.of(files), tls, tls.getSocketFactory());
   }
 
-  static RemoteAccess ofLogin(int port, Path ca) throws BadTlsFile {
+  public static RemoteAccess ofLogin(int port, Path ca) throws BadTlsFile {
     SSLContext tls = ClientTls.anonymous(ca);
     return new RemoteAccess(port, ca, Optional.empty(), tls, tls.getSocketFactory());
   }

@@ -1,5 +1,6 @@
 package dev.troupe.app.ops;
 
+import dev.troupe.app.spec.ServiceSpecs;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

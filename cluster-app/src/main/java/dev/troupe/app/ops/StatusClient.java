@@ -1,6 +1,7 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.ops.client.NodeRoutes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Asks nodes how they stand, all of them at the same time. Where nobody listens is known at once. A
@@ -25,13 +27,14 @@ public final class StatusClient {
   public static final Duration LIMIT = Duration.ofSeconds(3);
 
   /** As long as none has answered. */
-  public static final Duration FIRST_LIMIT = Duration.ofSeconds(10);
+  public static final Duration FIRST_LIMIT = NodeRoutes.CONNECT_LIMIT;
 
   /**
    * A thread for each open question. The JDK's asynchronous client would need none, but it sets up
    * TLS first, and its selector holds up the JVM's exit: together half a second of each command.
    */
-  static final ExecutorService ASKING =
+  @InternalApi
+  public static final ExecutorService ASKING =
       Executors.newCachedThreadPool(
           question -> {
             Thread thread = new Thread(question, "troupe-status");

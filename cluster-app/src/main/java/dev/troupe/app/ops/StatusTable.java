@@ -1,6 +1,7 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.TextTable;
 import dev.troupe.journal.budget.Sizes;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

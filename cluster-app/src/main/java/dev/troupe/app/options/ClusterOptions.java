@@ -1,12 +1,12 @@
 package dev.troupe.app.options;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ops.AdminFile;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.LoginFile;
 import dev.troupe.app.ops.PortSearch;
+import dev.troupe.app.ops.admin.AdminFile;
+import dev.troupe.app.ops.admin.LoginFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import static dev.troupe.mapreduce.task.logged.LogSource.await;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.troupe.app.ops.TextTable;
+import dev.troupe.app.TextTable;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.files.FileTree;

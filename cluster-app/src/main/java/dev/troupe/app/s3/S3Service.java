@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.cluster.Once;
 import dev.troupe.cluster.PortBinding;
 import dev.troupe.gfs.Gfs;

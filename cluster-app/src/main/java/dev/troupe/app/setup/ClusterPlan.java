@@ -5,9 +5,9 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.node.ServiceCatalog;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Place;
@@ -58,7 +58,7 @@ public record ClusterPlan(
             + NodeSettings.MAX_MEMBERS
             + " voters; `init add HOST --no-vote` adds further nodes");
     checkHosts(voters.values());
-    AllServices.refusal(AllServices.usual(), with)
+    ServiceCatalog.refusal(ServiceCatalog.usual(), with)
         .ifPresent(why -> require(false, "--with " + why));
     int most = 65_535 - LAST_OFFSET - Place.PORTS_A_NODE;
     require(
@@ -215,7 +215,7 @@ public record ClusterPlan(
 
   /** All by number, as firewalls and clients cannot follow a port that moves. */
   private String ports() {
-    Set<String> roles = new HashSet<>(AllServices.usual());
+    Set<String> roles = new HashSet<>(ServiceCatalog.usual());
     roles.addAll(with);
     return DeclaredPort.all().stream()
         .filter(port -> port.isFor(roles))

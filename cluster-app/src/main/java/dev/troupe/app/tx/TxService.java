@@ -3,7 +3,7 @@ package dev.troupe.app.tx;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.tx.HostedCoordinator;
 import dev.troupe.tx.TxSettings;

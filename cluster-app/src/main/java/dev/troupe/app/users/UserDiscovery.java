@@ -1,7 +1,6 @@
 package dev.troupe.app.users;
 
 import dev.troupe.app.users.ClusterUsers.TooFewNodes;
-import dev.troupe.app.users.UserJournal.Copy;
 import dev.troupe.app.users.UserMachine.Change;
 import dev.troupe.app.users.UserMachine.Outcome;
 import dev.troupe.app.users.UserProtocol.ChangeUsers;
@@ -33,7 +32,7 @@ final class UserDiscovery {
   private final TimerScheduler<UserProtocol> timers;
   private final UserSetup setup;
   private final UserHost host;
-  private final ActorRef<Copy> journal;
+  private final ActorRef<UserCopy> journal;
   private final long inquiry;
 
   /** The nodes that know as little as this one. */
@@ -63,13 +62,13 @@ final class UserDiscovery {
             .onMessage(Stored.class, it -> onRecovered(it.copy())));
   }
 
-  private Behavior<UserProtocol> onRecovered(Copy stored) {
+  private Behavior<UserProtocol> onRecovered(UserCopy stored) {
     if (stored.follows() || setup.expectsGroup()) {
       // The first user may have come while the node was down.
       boolean serves = !stored.list().isBlank() && !stored.list().open();
       return new UserFollower(context, timers, setup, journal, stored, stored.list()).start(serves);
     }
-    boolean hadNoUsers = stored.equals(Copy.NO_USERS) || host.predatesUsers();
+    boolean hadNoUsers = stored.equals(UserCopy.NO_USERS) || host.predatesUsers();
     if (hadNoUsers && !host.mayHaveBeenLeftOut()) {
       return withoutUsers();
     }
@@ -106,7 +105,7 @@ final class UserDiscovery {
   private Behavior<UserProtocol> withoutUsers() {
     timers.cancelAll();
     setup.ports().accept(Optional.of(UserList.NONE));
-    journal.tell(Copy.NO_USERS);
+    journal.tell(UserCopy.NO_USERS);
     return orRefuse(
         untilGroupExists(UserList.NONE)
             .onMessage(ListUsers.class, it -> same(() -> it.result().complete(UserList.NONE)))
@@ -139,7 +138,8 @@ final class UserDiscovery {
 
   private Behavior<UserProtocol> follow(UserList list, UserProtocol cause) {
     context.getSelf().tell(cause);
-    return new UserFollower(context, timers, setup, journal, Copy.UNKNOWN, list).start(list.open());
+    return new UserFollower(context, timers, setup, journal, UserCopy.UNKNOWN, list)
+        .start(list.open());
   }
 
   private static Behavior<UserProtocol> orRefuse(BehaviorBuilder<UserProtocol> state) {

@@ -1,7 +1,6 @@
 package dev.troupe.app.users;
 
 import dev.troupe.app.users.ClusterUsers.TooFewNodes;
-import dev.troupe.app.users.UserJournal.Copy;
 import dev.troupe.app.users.UserMachine.Latest;
 import dev.troupe.app.users.UserMachine.Read;
 import dev.troupe.app.users.UserMachine.Seed;
@@ -52,7 +51,7 @@ final class UserFollower extends AbstractBehavior<UserProtocol> {
   private final TimerScheduler<UserProtocol> timers;
   private final UserSetup setup;
   private final UserHost host;
-  private final ActorRef<Copy> journal;
+  private final ActorRef<UserCopy> journal;
 
   /** Completes on a voter when its member runs, and the group has been offered its seed. */
   private final CompletableFuture<RaftRef> group = new CompletableFuture<>();
@@ -60,7 +59,7 @@ final class UserFollower extends AbstractBehavior<UserProtocol> {
   /** Those to confirm, each with the first request that was sent after it came. */
   private final Map<Refresh, Long> refreshes = new LinkedHashMap<>();
 
-  private Copy stored;
+  private UserCopy stored;
   private UserList list;
   private boolean serves;
   private long lastRequest;
@@ -74,8 +73,8 @@ final class UserFollower extends AbstractBehavior<UserProtocol> {
       ActorContext<UserProtocol> context,
       TimerScheduler<UserProtocol> timers,
       UserSetup setup,
-      ActorRef<Copy> journal,
-      Copy stored,
+      ActorRef<UserCopy> journal,
+      UserCopy stored,
       UserList list) {
     super(context);
     this.timers = timers;
@@ -196,8 +195,8 @@ final class UserFollower extends AbstractBehavior<UserProtocol> {
     setup.ports().accept(Optional.of(list).filter(it -> mayServe));
   }
 
-  private Copy copy() {
-    return new Copy(true, list);
+  private UserCopy copy() {
+    return new UserCopy(true, list);
   }
 
   private Behavior<UserProtocol> onStarted(Started started) {

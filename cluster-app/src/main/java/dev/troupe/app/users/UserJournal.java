@@ -1,8 +1,6 @@
 package dev.troupe.app.users;
 
 import dev.troupe.app.users.UserProtocol.Stored;
-import dev.troupe.kryo.Growing;
-import dev.troupe.kryo.KryoMessage;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
@@ -22,22 +20,10 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  * Keeps a node's copy of the list in its own journal. It is an actor of its own, so that a removal
  * holds at the ports even while the disk fails.
  */
-final class UserJournal
-    extends EventSourcedBehavior<UserJournal.Copy, UserJournal.Copy, UserJournal.Copy> {
+final class UserJournal extends EventSourcedBehavior<UserCopy, UserCopy, UserCopy> {
   private static final int EVENTS_PER_SNAPSHOT = 10;
   private static final BackoffSupervisorStrategy BACKOFF =
       SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(10), 0);
-
-  /**
-   * The command, the event and the state.
-   *
-   * @param follows the cluster has the users' group
-   */
-  @Growing
-  record Copy(boolean follows, UserList list) implements KryoMessage {
-    static final Copy UNKNOWN = new Copy(false, UserList.BLANK);
-    static final Copy NO_USERS = new Copy(false, UserList.NONE);
-  }
 
   private final UserSetup setup;
   private final ActorRef<UserProtocol> parent;
@@ -48,7 +34,7 @@ final class UserJournal
     this.parent = parent;
   }
 
-  static Behavior<Copy> create(UserSetup setup, ActorRef<UserProtocol> parent) {
+  static Behavior<UserCopy> create(UserSetup setup, ActorRef<UserProtocol> parent) {
     return Behaviors.supervise(new UserJournal(setup, parent))
         .onFailure(EventRejectedException.class, BACKOFF);
   }
@@ -64,23 +50,23 @@ final class UserJournal
   }
 
   @Override
-  public Copy emptyState() {
-    return Copy.UNKNOWN;
+  public UserCopy emptyState() {
+    return UserCopy.UNKNOWN;
   }
 
   @Override
-  public CommandHandler<Copy, Copy, Copy> commandHandler() {
+  public CommandHandler<UserCopy, UserCopy, UserCopy> commandHandler() {
     return (stored, next) ->
         next.equals(stored) ? Effect().none() : Effect().persist(next).thenRun(this::report);
   }
 
   @Override
-  public EventHandler<Copy, Copy> eventHandler() {
+  public EventHandler<UserCopy, UserCopy> eventHandler() {
     return (stored, next) -> next;
   }
 
   @Override
-  public SignalHandler<Copy> signalHandler() {
+  public SignalHandler<UserCopy> signalHandler() {
     return newSignalHandlerBuilder().onSignal(RecoveryCompleted.instance(), this::report).build();
   }
 
@@ -89,7 +75,7 @@ final class UserJournal
     return RetentionCriteria.snapshotEvery(EVENTS_PER_SNAPSHOT, 1).withDeleteEventsOnSnapshot();
   }
 
-  private void report(Copy stored) {
+  private void report(UserCopy stored) {
     parent.tell(new Stored(stored));
   }
 }

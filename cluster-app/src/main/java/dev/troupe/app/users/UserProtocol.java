@@ -1,6 +1,5 @@
 package dev.troupe.app.users;
 
-import dev.troupe.app.users.UserJournal.Copy;
 import dev.troupe.app.users.UserMachine.Latest;
 import dev.troupe.app.users.UserMachine.Read;
 import dev.troupe.kryo.Growing;
@@ -52,7 +51,7 @@ interface UserProtocol {
       implements Request {}
 
   /** The content of the node's journal, after its recovery and after each write. */
-  record Stored(Copy copy) implements UserProtocol {}
+  record Stored(UserCopy copy) implements UserProtocol {}
 
   enum Tick implements UserProtocol {
     INSTANCE

@@ -32,7 +32,7 @@ final class UsersKryo implements KryoModule {
     table.add(74_988, UserMachine.Outcome.class);
     table.add(74_989, UserMachine.Read.class);
     table.add(74_990, UserMachine.Latest.class);
-    table.add(74_991, UserJournal.Copy.class);
+    table.add(74_991, UserCopy.class);
     table.add(74_992, UserProtocol.Inquire.class);
     table.add(74_993, UserProtocol.NoGroup.class);
     table.add(74_994, UserProtocol.GroupExists.class);

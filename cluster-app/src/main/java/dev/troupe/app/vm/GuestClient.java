@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.ServiceClient;
+import dev.troupe.app.ops.client.ServiceClient;
 import dev.troupe.vmft.GuestSpec;
 import dev.troupe.vmft.VmNode;
 import java.io.IOException;

@@ -2,15 +2,15 @@ package dev.troupe.app.vm;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.HugeMethods;
 import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.HugeMethods;
-import dev.troupe.app.ops.ServiceSpec;
-import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.vmft.GuestHandover;
 import dev.troupe.vmft.Guests;

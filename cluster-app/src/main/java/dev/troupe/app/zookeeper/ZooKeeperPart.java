@@ -7,7 +7,7 @@ import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.RoleGroup;
 import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.node.UpgradedMembers;
+import dev.troupe.app.node.membership.UpgradedMembers;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.zookeeper.ServerReport;

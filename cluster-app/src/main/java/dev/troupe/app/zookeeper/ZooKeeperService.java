@@ -3,7 +3,7 @@ package dev.troupe.app.zookeeper;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
     simulations = "dev.troupe.app.zookeeper.cli.SimZooKeeperCommand",
     backup =
         @ServiceSpec.Backup(
-            by = "dev.troupe.app.backup.TreeBackup",
+            by = "dev.troupe.app.backup.services.TreeBackup",
             file = "zookeeper.gz",
             things = "znodes"))
 public final class ZooKeeperService implements DeclaredService {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.app.Screen;
-import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.Entry.Kind;
 import dev.troupe.app.backup.FileService.Found;
 import dev.troupe.app.backup.Pieces.Piece;
+import dev.troupe.app.backup.services.GfsBackup;
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;

@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.node.RealClients.Client;
+import dev.troupe.app.node.settings.KnownKeys;
 import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.zk.ZkClients;

@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.node.ClusterDirectory.Node;
+import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.net.Address;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.testing.Await;

@@ -22,17 +22,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The command line, in this JVM, for the cluster of a folder. */
-record Commands(Path folder) {
+public record Commands(Path folder) {
 
   /** Gives standard output and error, after checking the exit status. */
-  String run(int status, String... words) {
+  public String run(int status, String... words) {
     StringWriter said = new StringWriter();
     execute(status, said, said, words);
     return said.toString();
   }
 
   /** Gives what a command that succeeds prints with {@code --json}. */
-  JsonNode json(String... words) throws IOException {
+  public JsonNode json(String... words) throws IOException {
     StringWriter out = new StringWriter();
     List<String> line = new ArrayList<>(List.of(words));
     line.add(1, "--json");
@@ -51,13 +51,13 @@ record Commands(Path folder) {
   }
 
   /** What a node's HTTP port answers; missing if that is not 200. */
-  static JsonNode get(Place node, String path) {
+  public static JsonNode get(Place node, String path) {
     return LocalHttp.get(node.http(), path, Duration.ofSeconds(15))
         .orElse(MissingNode.getInstance());
   }
 
   /** A request without a body; headers are names and values in turn. */
-  static HttpResponse<String> send(Place node, String method, String path, String... headers)
+  public static HttpResponse<String> send(Place node, String method, String path, String... headers)
       throws Exception {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.http() + path))

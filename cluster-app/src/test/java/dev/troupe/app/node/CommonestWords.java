@@ -10,7 +10,7 @@ import dev.troupe.mapreduce.pipeline.Pipeline;
 /** A pipeline of two stages over lines of one word each. */
 public final class CommonestWords implements Pipeline {
 
-  record Word(String word, long times) {}
+  public record Word(String word, long times) {}
 
   @Override
   public Output define(Inputs in) {

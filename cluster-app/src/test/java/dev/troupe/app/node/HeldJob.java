@@ -13,7 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 public final class HeldJob implements Job {
 
   /** Its name, its counter, its log and its exception all have this text. */
-  static final String MARKUP = "<img src=x onerror=alert(1)><script>alert(2)</script>&amp;\"'";
+  public static final String MARKUP =
+      "<img src=x onerror=alert(1)><script>alert(2)</script>&amp;\"'";
 
   private static final long POLL_NANOS = 50_000_000;
 

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.cli.TroupeCommand;
-import dev.troupe.app.node.http.AdminPort;
+import dev.troupe.app.node.settings.AdminPortSetting;
+import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.NodeTls;
+import dev.troupe.app.ops.client.NodeTls;
 import dev.troupe.app.setup.ClusterFolders;
 import dev.troupe.app.setup.Successors;
 import dev.troupe.net.tls.Credentials;
@@ -35,10 +36,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The folders of {@code troupe init}; {@code scripts/trial three-machines} runs them on several
  * machines.
  */
-class InitTest {
+public class InitTest {
   @TempDir private Path top;
 
-  static String run(int status, String line, String option, Path folder) {
+  public static String run(int status, String line, String option, Path folder) {
     String[] words =
         Stream.concat(Stream.of(line.split(" ")), Stream.of(option, folder.toString()))
             .toArray(String[]::new);
@@ -58,7 +59,7 @@ class InitTest {
     Config config = NodeConfig.load(top.resolve(folder).resolve("node.conf"));
     NodeSettings settings = NodeSettings.of(config);
     NodeConfig.checkParts(NodeConfig.complete(config, settings));
-    assertThat(AdminPort.number(config, settings).isPresent()).isEqualTo(settings.votes());
+    assertThat(AdminPortSetting.number(config, settings).isPresent()).isEqualTo(settings.votes());
     return settings;
   }
 
@@ -159,7 +160,8 @@ class InitTest {
     init(0, "add w.example.org --no-vote");
     SettingsReader in = new SettingsReader(NodeConfig.load(top.resolve("n2/node.conf")));
     assertThat(in.optionalText("host")).contains("0.0.0.0");
-    assertThat(in.alone("n2", Seeds.read(in), 7410, 7412).host()).isEqualTo("w.example.org");
+    assertThat(new MembersReader(in).alone("n2", Seeds.read(in), 7410, 7412).host())
+        .isEqualTo("w.example.org");
   }
 
   @Test

@@ -77,7 +77,7 @@ public final class NodesInThisJvm {
   }
 
   /** Prepares so many, for {@link #start}. */
-  static NodesInThisJvm prepare(Path folder, int count, NodeServices.Factory factory) {
+  public static NodesInThisJvm prepare(Path folder, int count, NodeServices.Factory factory) {
     return new NodesInThisJvm(
         new ClusterFile(folder, count, Ports.freeBase(count + 1), Optional.empty()), factory);
   }
@@ -92,7 +92,7 @@ public final class NodesInThisJvm {
   }
 
   /** Prepares voters, and behind them workers. */
-  static NodesInThisJvm prepare(Path folder, int voters, int workers) {
+  public static NodesInThisJvm prepare(Path folder, int voters, int workers) {
     int base = Ports.freeBase(voters + workers + 1);
     return new NodesInThisJvm(
         new ClusterFile(folder, voters, base, Optional.empty()).withWorkers(workers),
@@ -100,7 +100,7 @@ public final class NodesInThisJvm {
   }
 
   /** Starts one of them, for the first time or again. */
-  void start(int node) {
+  public void start(int node) {
     begin(node, places().get(node));
   }
 
@@ -108,14 +108,14 @@ public final class NodesInThisJvm {
    * Starts them all, and waits as {@code up} does. A node is ready as soon as its store is, which
    * may be before its other services are, and before it knows the other nodes.
    */
-  void up() {
+  public void up() {
     for (int node = 0; node < places().size(); node++) {
       start(node);
     }
     cluster.awaitReady(Map.of(), LIMIT.multipliedBy(2));
   }
 
-  void begin(int index, Place place) {
+  public void begin(int index, Place place) {
     var config = CHEAPER.withFallback(NodeConfig.load(place.configFile()));
     NodeRuntime node =
         new NodeRuntime(config, NodeSettings.of(config), factory, () -> said.add(place.name()));
@@ -124,7 +124,7 @@ public final class NodesInThisJvm {
   }
 
   /** Starts one more, which waits to be added to the groups of the others. */
-  Place join() throws IOException {
+  public Place join() throws IOException {
     ClusterFile file = cluster.file();
     ClusterFile larger =
         new ClusterFile(file.data(), file.nodes() + 1, file.basePort(), Optional.empty());
@@ -137,7 +137,7 @@ public final class NodesInThisJvm {
   }
 
   /** Puts there what commands look for in the cluster's folder. */
-  void remember() {
+  public void remember() {
     cluster.file().write();
   }
 
@@ -159,7 +159,7 @@ public final class NodesInThisJvm {
   }
 
   /** Ends one of them in good order. */
-  void stop(int node) throws Exception {
+  public void stop(int node) throws Exception {
     nodes.get(node).stop();
     lives.get(node).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
@@ -173,7 +173,7 @@ public final class NodesInThisJvm {
     return cluster.file().places();
   }
 
-  ActorSystem<?> system(int node) {
+  public ActorSystem<?> system(int node) {
     return nodes.get(node).current().orElseThrow().system();
   }
 
@@ -183,12 +183,12 @@ public final class NodesInThisJvm {
   }
 
   /** The node that leads the store, as soon as one does. */
-  int leader() {
+  public int leader() {
     return Await.value("a leader", LIMIT, this::anyLeader, OptionalInt::isPresent).getAsInt();
   }
 
   /** The same, if one does just now. */
-  OptionalInt anyLeader() {
+  public OptionalInt anyLeader() {
     List<String> names = places().stream().map(Place::name).toList();
     return cluster
         .view()
@@ -198,7 +198,7 @@ public final class NodesInThisJvm {
   }
 
   /** One node takes another one out of the cluster. */
-  void down(int by, int node) {
+  public void down(int by, int node) {
     awaitMember(by, node);
     Cluster.get(system(by))
         .manager()
@@ -222,7 +222,7 @@ public final class NodesInThisJvm {
   }
 
   /** One node will not speak with this ActorSystem of another one any more. */
-  void quarantine(int by, int node) {
+  public void quarantine(int by, int node) {
     awaitMember(by, node);
     var member = Cluster.get(system(node)).selfMember();
     UniqueAddress address = new UniqueAddress(member.address(), member.uniqueAddress().longUid());
@@ -231,11 +231,11 @@ public final class NodesInThisJvm {
   }
 
   /** Waits until a node is ready in its so-manyth ActorSystem. */
-  void awaitReady(int node, int generation) {
+  public void awaitReady(int node, int generation) {
     Await.until(() -> generation(node) == generation && view(node).ready());
   }
 
-  int generation(int node) {
+  public int generation(int node) {
     return view(node).status().map(json -> json.path("generation").asInt()).orElse(0);
   }
 

@@ -14,6 +14,7 @@ import dev.troupe.app.craq.CraqMeters;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.metrics.NodeMetrics;
+import dev.troupe.app.node.health.CertificateWatchTest;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.tx.TxGauges;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.node.settings.PortClaim;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeFile;

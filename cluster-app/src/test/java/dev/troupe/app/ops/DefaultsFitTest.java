@@ -2,8 +2,11 @@ package dev.troupe.app.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.BudgetProbe;
+import dev.troupe.app.node.ServiceCatalog;
+import dev.troupe.app.ops.local.DefaultHeap;
+import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.app.spec.ServiceSpecs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +36,7 @@ class DefaultsFitTest {
   private static List<List<String>> combinations() {
     List<List<String>> all = new ArrayList<>(List.of(List.of()));
     for (String role : ServiceSpecs.all().map(ServiceSpec::role).toList()) {
-      if (!AllServices.usual().contains(role)) {
+      if (!ServiceCatalog.usual().contains(role)) {
         all.addAll(
             all.stream()
                 .map(some -> Stream.concat(some.stream(), Stream.of(role)).toList())

@@ -11,12 +11,12 @@ import dev.troupe.app.files.CopyOptions;
 import dev.troupe.app.files.FileCommand;
 import dev.troupe.app.files.NameCommands;
 import dev.troupe.app.files.RemoteFiles;
-import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.frangipani.Copy;
 import dev.troupe.app.frangipani.Entries;
 import dev.troupe.app.frangipani.FileErrors;
 import dev.troupe.app.frangipani.FileTrees;
 import dev.troupe.app.frangipani.FsConnection;
+import dev.troupe.app.frangipani.SocketWorkstation;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.options.Counting;
@@ -46,7 +46,7 @@ import org.apache.pekko.util.ByteString;
  * its own at the first call which that does not answer.
  */
 final class FrangipaniFiles implements RemoteFiles {
-  private final Optional<BorrowedWorkstation> borrowed;
+  private final Optional<SocketWorkstation> borrowed;
   private final Supplier<FsConnection> mount;
   private final boolean sparse;
   private Consumer<String> deletedFolders = path -> {};
@@ -55,11 +55,11 @@ final class FrangipaniFiles implements RemoteFiles {
   private FsConnection own;
 
   private interface Question<T> {
-    Optional<T> to(BorrowedWorkstation node) throws IOException;
+    Optional<T> to(SocketWorkstation node) throws IOException;
   }
 
   FrangipaniFiles(
-      Optional<BorrowedWorkstation> borrowed, Supplier<FsConnection> mount, boolean sparse) {
+      Optional<SocketWorkstation> borrowed, Supplier<FsConnection> mount, boolean sparse) {
     this.borrowed = borrowed;
     this.mount = mount;
     this.sparse = sparse;
@@ -68,7 +68,7 @@ final class FrangipaniFiles implements RemoteFiles {
 
   FsConnection connection() {
     if (own == null) {
-      borrowed.ifPresent(BorrowedWorkstation::close);
+      borrowed.ifPresent(SocketWorkstation::close);
       own = mount.get();
     }
     return own;
@@ -272,7 +272,7 @@ final class FrangipaniFiles implements RemoteFiles {
 
   @Override
   public void close() {
-    borrowed.ifPresent(BorrowedWorkstation::close);
+    borrowed.ifPresent(SocketWorkstation::close);
     if (own != null) {
       own.close();
     }

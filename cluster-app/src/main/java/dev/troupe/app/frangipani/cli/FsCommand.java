@@ -5,9 +5,9 @@ import dev.troupe.app.files.CopyCommands;
 import dev.troupe.app.files.FileCommand;
 import dev.troupe.app.files.NameCommands;
 import dev.troupe.app.files.RemoteFiles;
-import dev.troupe.app.frangipani.BorrowedWorkstation;
 import dev.troupe.app.frangipani.FsConnection;
 import dev.troupe.app.frangipani.MountLosses;
+import dev.troupe.app.frangipani.SocketWorkstation;
 import dev.troupe.app.options.TimeLimit;
 import dev.troupe.net.audit.Action;
 import dev.troupe.net.audit.AuditEvent;
@@ -105,7 +105,7 @@ final class FsCommand extends FileCommand.Group {
     return reading.snapshot != null
         ? connect()
         : new FrangipaniFiles(
-            BorrowedWorkstation.of(cluster.require(), limit), this::connection, holes.sparse);
+            SocketWorkstation.of(cluster.require(), limit), this::connection, holes.sparse);
   }
 
   FsConnection connection() {

@@ -2,7 +2,7 @@ package dev.troupe.app.kv.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.TextTable;
+import dev.troupe.app.TextTable;
 import dev.troupe.shards.Hosting;
 import dev.troupe.shards.ShardConfiguration;
 import dev.troupe.shards.Shards;

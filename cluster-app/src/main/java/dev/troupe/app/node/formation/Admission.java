@@ -1,6 +1,6 @@
 package dev.troupe.app.node.formation;
 
-import dev.troupe.app.node.NonVoterList;
+import dev.troupe.app.node.membership.NonVoterList;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

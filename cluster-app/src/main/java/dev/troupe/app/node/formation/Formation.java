@@ -1,6 +1,7 @@
 package dev.troupe.app.node.formation;
 
 import dev.troupe.app.node.formation.Sight.Stage;
+import dev.troupe.app.node.membership.Lasting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

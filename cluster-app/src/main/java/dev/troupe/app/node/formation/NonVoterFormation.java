@@ -3,6 +3,7 @@ package dev.troupe.app.node.formation;
 import dev.troupe.app.node.formation.Formation.Join;
 import dev.troupe.app.node.formation.Formation.Leave;
 import dev.troupe.app.node.formation.Formation.Step;
+import dev.troupe.app.node.membership.Lasting;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package dev.troupe.app.node.formation;
 
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.node.StoreService;
 import dev.troupe.app.node.formation.NonVoterFormation.View;
-import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.net.NodeClock;
+import dev.troupe.shards.StoreNode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -82,7 +82,7 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
   static void start(ActorSystem<?> system, NodeSettings settings) {
     SeedLookup lookup = new SeedLookup(system, settings.data());
     boolean mayHoldKeys =
-        settings.roles().contains(StoreService.NAME)
+        settings.roles().contains(StoreNode.ROLE)
             && system.settings().config().getBoolean("troupe.shards.holds-keys");
     Optional<VoterIds> own =
         Optional.of(settings.data())

@@ -3,7 +3,7 @@ package dev.troupe.app.node.formation;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.Seeds;
 import dev.troupe.app.node.Seeds.Seed;
-import dev.troupe.app.node.SettingsReader;
+import dev.troupe.app.node.settings.SettingsReader;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;

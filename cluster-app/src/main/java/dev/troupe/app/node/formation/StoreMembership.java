@@ -2,12 +2,12 @@ package dev.troupe.app.node.formation;
 
 import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.node.StoreService;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.MemberAddresses;
 import dev.troupe.raft.RaftNotice;
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.shards.StoreNode;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -32,7 +32,7 @@ final class StoreMembership {
   }
 
   private static boolean playsStore(Member node) {
-    return node.roles().contains(StoreService.NAME);
+    return node.roles().contains(StoreNode.ROLE);
   }
 
   void on(RaftNotice notice) {

@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.node.SettingsReader;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.audit.Audit;
@@ -13,7 +12,6 @@ import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.MutualTls;
 import java.net.InetAddress;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
@@ -36,7 +34,6 @@ import org.apache.pekko.http.javadsl.settings.ServerSettings;
  */
 @InternalApi
 public final class AdminPort {
-  static final String SETTING = "admin-port";
   static final String NAME = "admin";
 
   /** A user's command has up to eight connections, and a browser six. */
@@ -44,21 +41,6 @@ public final class AdminPort {
       "pekko.http.server { max-connections = 512, parsing.ssl-session-attribute = on }";
 
   private AdminPort() {}
-
-  /**
-   * Empty if the port is closed.
-   *
-   * @throws BadSetting naming the key
-   */
-  public static Optional<Integer> number(Config config, NodeSettings node) {
-    SettingsReader in = new SettingsReader(config);
-    if (in.optionalText(SETTING).orElse("off").equals("off")) {
-      return Optional.empty();
-    }
-    int port = in.port(SETTING);
-    in.require(node.tls().isPresent(), SETTING, "demands tls.certificate, tls.key and tls.ca");
-    return Optional.of(in.unused(SETTING, port, node));
-  }
 
   static CompletionStage<ServerBinding> bind(
       ActorSystem<?> system,

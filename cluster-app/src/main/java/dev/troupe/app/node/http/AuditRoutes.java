@@ -5,14 +5,13 @@ import dev.troupe.app.audit.AuditClient;
 import dev.troupe.app.audit.AuditLog;
 import dev.troupe.app.audit.AuditReader;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.NodeSystem;
-import dev.troupe.app.node.StatusExchange;
-import dev.troupe.app.node.StoreService;
+import dev.troupe.app.node.services.RunningNode;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.net.audit.Action;
 import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.users.Login;
+import dev.troupe.shards.StoreNode;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  * The routes below {@code /audit}. In a cluster without users they demand the secret in the node's
  * folder, so that no other account reads the log.
  */
-record AuditRoutes(NodeSystem node, StatusExchange others) {
+record AuditRoutes(RunningNode node, NodeStatuses others) {
 
   /** A user with a right to the store can copy it, too. */
   private static final Set<Action> OF_USERS = Set.of(Action.BACKUP, Action.RESTORE);
@@ -41,7 +40,7 @@ record AuditRoutes(NodeSystem node, StatusExchange others) {
         .permitting(
             (user, request) ->
                 request.getUri().path().equals(AuditClient.REPORT)
-                    ? user.mayRead(StoreService.NAME)
+                    ? user.mayRead(StoreNode.ROLE)
                     : user.isAdmin());
   }
 

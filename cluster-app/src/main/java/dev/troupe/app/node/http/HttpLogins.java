@@ -3,7 +3,7 @@ package dev.troupe.app.node.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.ops.CommandUser;
+import dev.troupe.app.ops.client.CommandUser;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.Credential;
 import dev.troupe.net.audit.Origin;
@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -46,25 +45,6 @@ public final class HttpLogins {
 
   /** Below the port's own time limit. */
   private static final int WAIT_SECONDS = 4;
-
-  /** A route with its rule for users. */
-  public record Permitting(NodeService.Route route, BiPredicate<Login, HttpRequest> rule)
-      implements NodeService.Route {
-    @Override
-    public CompletionStage<HttpResponse> answer(HttpRequest request) {
-      return route.answer(request);
-    }
-
-    @Override
-    public boolean isPage() {
-      return route.isPage();
-    }
-
-    @Override
-    public boolean permits(Login user, HttpRequest request) {
-      return rule.test(user, request);
-    }
-  }
 
   private final ActorSystem<?> system;
   private final Users users;

@@ -3,25 +3,24 @@ package dev.troupe.app.node.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.node.ConfigurationJson;
 import dev.troupe.app.node.Member;
-import dev.troupe.app.node.MemberAddition;
-import dev.troupe.app.node.MemberRemoval;
-import dev.troupe.app.node.NonVoterList;
-import dev.troupe.app.node.Retirement;
+import dev.troupe.app.node.membership.MemberAddition;
+import dev.troupe.app.node.membership.MemberRemoval;
+import dev.troupe.app.node.membership.NonVoterList;
+import dev.troupe.app.node.membership.Retirement;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.MembersClient;
 import dev.troupe.cluster.voters.Handover;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.port.BrowserGuard;
-import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -177,7 +176,7 @@ public final class MembersHttp {
   private static HttpResponse added(
       String member, GroupAdmin.Done done, Optional<String> remark, List<String> failures) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    put(json, done.configuration());
+    ConfigurationJson.put(json, done.configuration());
     remark.ifPresent(words -> json.put("warning", words));
     if (!failures.isEmpty()) {
       json.put(
@@ -237,7 +236,7 @@ public final class MembersHttp {
   static HttpResponse response(GroupAdmin.Reply reply) {
     if (reply instanceof GroupAdmin.Done done) {
       ObjectNode json = JsonNodeFactory.instance.objectNode();
-      put(json, done.configuration());
+      ConfigurationJson.put(json, done.configuration());
       return json(StatusCodes.OK, json);
     }
     if (reply instanceof GroupAdmin.Refused refused) {
@@ -262,17 +261,6 @@ public final class MembersHttp {
           StatusCodes.GATEWAY_TIMEOUT, "no answer of the leader in time; the change may go on");
     }
     return error(StatusCodes.BAD_REQUEST, String.valueOf(cause.getMessage()));
-  }
-
-  /** Who is in a group, by name and address. */
-  public static void put(ObjectNode json, Configuration configuration) {
-    put(json.putObject("voters"), configuration.voters());
-    put(json.putObject("outgoing"), configuration.outgoing());
-    put(json.putObject("learners"), configuration.learners());
-  }
-
-  private static void put(ObjectNode json, SortedMap<String, String> members) {
-    members.forEach(json::put);
   }
 
   static HttpResponse error(StatusCode status, String why) {

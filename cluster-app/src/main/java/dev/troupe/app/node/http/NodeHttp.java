@@ -4,19 +4,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.audit.AuditLog;
 import dev.troupe.app.metrics.NodeMetrics;
-import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.Member;
-import dev.troupe.app.node.MemberRemoval;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeServices;
 import dev.troupe.app.node.NodeStatus;
-import dev.troupe.app.node.NodeSystem;
 import dev.troupe.app.node.Panel;
-import dev.troupe.app.node.PlayedServices;
+import dev.troupe.app.node.ServiceCatalog;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.node.SettingsReader;
-import dev.troupe.app.node.StatusExchange;
-import dev.troupe.app.node.StoreService;
+import dev.troupe.app.node.health.StatusExchange;
+import dev.troupe.app.node.membership.MemberRemoval;
+import dev.troupe.app.node.services.PlayedServices;
+import dev.troupe.app.node.services.RunningNode;
+import dev.troupe.app.node.settings.AdminPortSetting;
+import dev.troupe.app.node.settings.MonitoringSettings;
+import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.Problems;
@@ -24,6 +25,7 @@ import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.cluster.PortBinding;
 import dev.troupe.net.http.HttpPort;
 import dev.troupe.net.http.HttpPortSettings;
+import dev.troupe.shards.StoreNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,8 +80,8 @@ public final class NodeHttp {
   private static final List<HttpMethod> READING = List.of(HttpMethods.GET, HttpMethods.HEAD);
   private static final ContentType METRICS = ContentTypes.parse(NodeMetrics.CONTENT_TYPE);
 
-  private final NodeSystem node;
-  private final StatusExchange others;
+  private final RunningNode node;
+  private final NodeStatuses others;
   private final MembersHttp members;
   private final NodeService.Route pageRoutes;
   private final HttpLogins logins;
@@ -92,12 +94,15 @@ public final class NodeHttp {
   private final List<ServerBinding> bindings = new ArrayList<>();
   private Optional<HttpPort> monitor = Optional.empty();
 
-  private NodeHttp(NodeSystem node, NodeServices services, ClusterUsers users) {
+  private NodeHttp(RunningNode node, ClusterUsers users) {
+    NodeServices services = node.services();
     // The service's own routes replace those that tell of its absence.
-    this.routes = new TreeMap<>(AllServices.routesWithoutRole(node.system()));
+    this.routes = new TreeMap<>(ServiceCatalog.routesWithoutRole(node.system()));
     this.routes.putAll(services.routes());
     this.node = node;
-    this.others = StatusExchange.start(node);
+    this.others = new NodeStatuses(node);
+    StatusExchange.start(
+        node.system(), () -> node.status().thenApply(own -> StatusJson.of(node, own)));
     this.logins = new HttpLogins(node.system());
     this.routes.put("/users", new UserRoutes(node, others, users).route());
     this.routes.put("/" + AuditLog.NAME, new AuditRoutes(node, others).route());
@@ -126,9 +131,8 @@ public final class NodeHttp {
     return nodes.put("self", self);
   }
 
-  public static NodeHttp start(NodeSystem node, NodeServices services, ClusterUsers users)
-      throws Exception {
-    NodeHttp http = new NodeHttp(node, services, users);
+  public static NodeHttp start(RunningNode node, ClusterUsers users) throws Exception {
+    NodeHttp http = new NodeHttp(node, users);
     int port = node.settings().httpPort();
     var own =
         Http.get(node.system())
@@ -147,7 +151,8 @@ public final class NodeHttp {
       http.monitor = Optional.of(PortBinding.await(open, where + " (troupe.node.monitoring)"));
       LOG.info("/health and /metrics are open at {}", where);
     }
-    Optional<Integer> admin = AdminPort.number(node.system().settings().config(), node.settings());
+    Optional<Integer> admin =
+        AdminPortSetting.number(node.system().settings().config(), node.settings());
     if (admin.isPresent()) {
       var open = AdminPort.bind(node.system(), node.settings(), admin.get(), http::answer);
       http.bindings.add(
@@ -253,7 +258,7 @@ public final class NodeHttp {
   private static HttpResponse health(NodeStatus status) {
     Stream<String> storeFirst =
         status.services().entrySet().stream()
-            .sorted(Comparator.comparing(service -> !service.getKey().equals(StoreService.NAME)))
+            .sorted(Comparator.comparing(service -> !service.getKey().equals(StoreNode.ROLE)))
             .flatMap(service -> service.getValue().problem().stream());
     return health(status.ready(), storeFirst);
   }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
-import dev.troupe.app.node.SettingsReader;
+import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.Json;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Shares;

@@ -5,15 +5,16 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.app.audit.AuditLog;
-import dev.troupe.app.node.DiskReport;
-import dev.troupe.app.node.LastChanges;
+import dev.troupe.app.node.ConfigurationJson;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.NodeStatus;
-import dev.troupe.app.node.NodeSystem;
-import dev.troupe.app.node.NonVoterList;
+import dev.troupe.app.node.health.DiskReport;
+import dev.troupe.app.node.health.LastChanges;
+import dev.troupe.app.node.membership.NonVoterList;
+import dev.troupe.app.node.services.RunningNode;
 import dev.troupe.app.ops.BuildInfo;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.VoterFolder;
+import dev.troupe.app.ops.local.VoterFolder;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.cluster.Directory;
 import dev.troupe.journal.budget.DiskBudget;
@@ -36,7 +37,7 @@ public final class StatusJson {
 
   private StatusJson() {}
 
-  public static ObjectNode of(NodeSystem node, NodeStatus status) {
+  public static ObjectNode of(RunningNode node, NodeStatus status) {
     NodeSettings settings = node.settings();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("name", settings.name());
@@ -72,7 +73,7 @@ public final class StatusJson {
     return json;
   }
 
-  private static ObjectNode cluster(NodeSystem node) {
+  private static ObjectNode cluster(RunningNode node) {
     ClusterEvent.CurrentClusterState state = node.cluster();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("self", node.clusterStatus());
@@ -105,7 +106,7 @@ public final class StatusJson {
         .put("roleSince", text(changes.roleSince(status)))
         .put("leaderSince", text(changes.leaderSince(status)))
         .put("membersSince", text(changes.membersSince(status)));
-    MembersHttp.put(json, status.configuration());
+    ConfigurationJson.put(json, status.configuration());
     return json;
   }
 

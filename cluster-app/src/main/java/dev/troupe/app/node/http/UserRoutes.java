@@ -4,11 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.NodeSystem;
 import dev.troupe.app.node.Seeds;
-import dev.troupe.app.node.StatusExchange;
 import dev.troupe.app.node.TlsFiles;
 import dev.troupe.app.node.http.LongCalls.Call;
+import dev.troupe.app.node.services.RunningNode;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.UsersClient;
 import java.io.IOException;
@@ -22,7 +21,7 @@ import java.util.TreeMap;
  * The routes below {@code /users}. Before the first user they demand the secret in the node's
  * folder, so that no other account can make itself the administrator.
  */
-record UserRoutes(NodeSystem node, StatusExchange others, ClusterUsers users) {
+record UserRoutes(RunningNode node, NodeStatuses others, ClusterUsers users) {
   static final String CHANGE = "/users/change";
 
   private static final int MOST_BYTES = 2 << 20;

@@ -2,13 +2,13 @@ package dev.troupe.app.node.formation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.node.NonVoterList;
 import dev.troupe.app.node.formation.Formation.Down;
 import dev.troupe.app.node.formation.Formation.Join;
 import dev.troupe.app.node.formation.Formation.Leave;
 import dev.troupe.app.node.formation.Formation.Step;
 import dev.troupe.app.node.formation.Sight.Stage;
 import dev.troupe.app.node.formation.Sight.Standing;
+import dev.troupe.app.node.membership.NonVoterList;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

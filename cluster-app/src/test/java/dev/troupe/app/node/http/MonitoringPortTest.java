@@ -12,6 +12,7 @@ import dev.troupe.app.node.BadSetting;
 import dev.troupe.app.node.NodeConfig;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.NodesInThisJvm;
+import dev.troupe.app.node.settings.MonitoringSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

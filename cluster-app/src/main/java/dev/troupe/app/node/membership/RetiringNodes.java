@@ -1,0 +1,40 @@
+package dev.troupe.app.node.membership;
+
+import java.util.Collection;
+import java.util.Set;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The nodes that hand their data over, on the masters' node. The master of GFS has them in its
+ * journal; Petal's manager runs beside it and follows, so that one event retires a node from both.
+ */
+@InternalApi
+public final class RetiringNodes implements Extension {
+  private static final ExtensionId<RetiringNodes> ID =
+      new ExtensionId<>() {
+        @Override
+        public RetiringNodes createExtension(ActorSystem<?> system) {
+          return new RetiringNodes();
+        }
+      };
+
+  private volatile Set<String> names = Set.of();
+
+  private RetiringNodes() {}
+
+  public static RetiringNodes of(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  /** Called with each status of the master. */
+  public void set(Collection<String> now) {
+    names = Set.copyOf(now);
+  }
+
+  public Set<String> names() {
+    return names;
+  }
+}

@@ -1,0 +1,2 @@
+/** The replicated store as a node's service. Begin at {@code StoreService}. */
+package dev.troupe.app.node.store;

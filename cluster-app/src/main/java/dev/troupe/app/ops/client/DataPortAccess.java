@@ -1,0 +1,54 @@
+package dev.troupe.app.ops.client;
+
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.ops.RemoteAccess;
+import dev.troupe.app.ops.StatusClient;
+import java.io.IOException;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Decides whether a command may use the data port, where no user's rights are checked. */
+@InternalApi
+public final class DataPortAccess {
+
+  private DataPortAccess() {}
+
+  /**
+   * For commands that pass by the users' rights. It protects nothing, but a command that was given
+   * a user must not quietly do more than that user may.
+   */
+  public static void requireAdministrator(KnownCluster cluster) {
+    if (cluster.remote().filter(RemoteAccess::isLogin).isPresent()) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "this command uses the data port, for which a login is not enough; give the administrator's folder with --config");
+    } else if (CommandUser.ofEnvironment().isEmpty()) {
+      return;
+    }
+    for (NodeView node : new StatusClient().ask(cluster.places())) {
+      if (node.status().filter(it -> it.path("users").asBoolean()).isPresent()) {
+        try {
+          new ServiceClient(node.place(), "users").call("/users/admin");
+          return;
+        } catch (IOException | CommandFailure e) {
+          throw new CommandFailure(
+              ExitCode.FAILED,
+              "this command uses the data port, which is for administrators: " + e.getMessage(),
+              e);
+        }
+      }
+    }
+  }
+
+  /** Whether the command's user may pass by the rights. Else a node has to make its calls. */
+  public static boolean mayUseDataPort(KnownCluster cluster) {
+    try {
+      requireAdministrator(cluster);
+      return true;
+    } catch (CommandFailure onlyLogin) {
+      return false;
+    }
+  }
+}

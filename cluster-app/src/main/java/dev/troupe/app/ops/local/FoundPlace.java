@@ -1,0 +1,59 @@
+package dev.troupe.app.ops.local;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.ops.ConfigFiles;
+import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.Place;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * What the file of a node without a vote may leave out, so that one file serves all of them: its
+ * folder, its host and its ports. The node notes the last two in its folder, for the commands and
+ * for its next start.
+ */
+@InternalApi
+public final class FoundPlace {
+  private static final String FILE = "node.place";
+
+  private FoundPlace() {}
+
+  /** Whether a section {@code troupe.node}, with or without the defaults, is of such a node. */
+  public static boolean hasSeeds(Config node) {
+    return (node.hasPath("seeds") && !node.getList("seeds").isEmpty())
+        || isSet(node, "seed-service");
+  }
+
+  /** The section with {@code data/NAME} beside the file, if such a node names no folder. */
+  public static Config withFolder(Config node, Path file) {
+    if (!hasSeeds(node) || isSet(node, "data")) {
+      return node;
+    }
+    Path folder = file.toAbsolutePath().resolveSibling("data").resolve(node.getString("name"));
+    return node.withValue("data", ConfigValueFactory.fromAnyRef(folder.toString()));
+  }
+
+  private static boolean isSet(Config node, String key) {
+    return node.hasPath(key) && !node.getString(key).isEmpty();
+  }
+
+  /** The keys {@code host} and {@code ports} of the node's last start; empty before its first. */
+  public static Config read(Path data) {
+    return ConfigFiles.parseIfThere(data.resolve(FILE));
+  }
+
+  /** Notes them. */
+  public static void write(Path data, String host, int redis, int http, int cluster)
+      throws IOException {
+    Disk.replace(
+        data.resolve(FILE),
+        Json.MAPPER
+                .createObjectNode()
+                .put("host", host)
+                .set("ports", Place.portsJson(redis, http, cluster))
+            + "\n");
+  }
+}
