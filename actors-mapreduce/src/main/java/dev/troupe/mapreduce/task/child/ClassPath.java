@@ -4,6 +4,7 @@ import java.io.File;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.ArrayList;
@@ -37,13 +38,25 @@ public final class ClassPath {
     if (loader instanceof URLClassLoader listing) {
       Arrays.stream(listing.getURLs()).forEach(url -> file(url).ifPresent(all::add));
     } else if (loader.equals(ClassLoader.getSystemClassLoader())) {
+      listedIn("jdk.module.path").flatMap(ClassPath::modules).forEach(all::add);
       // Surefire starts with a jar that has only a manifest, and puts its entries here.
-      Stream.of("jdk.module.path", "java.class.path")
-          .flatMap(key -> Arrays.stream(System.getProperty(key, "").split(File.pathSeparator)))
-          .filter(entry -> !entry.isEmpty())
-          .forEach(entry -> all.add(Path.of(entry)));
+      listedIn("java.class.path").forEach(all::add);
     }
     return all;
+  }
+
+  private static Stream<Path> listedIn(String property) {
+    return Arrays.stream(System.getProperty(property, "").split(File.pathSeparator))
+        .filter(entry -> !entry.isEmpty())
+        .map(Path::of);
+  }
+
+  /** An entry of the module path may be a folder of modules, which a class path must list. */
+  static Stream<Path> modules(Path entry) {
+    File[] inside = entry.toFile().listFiles();
+    return inside == null || Files.exists(entry.resolve("module-info.class"))
+        ? Stream.of(entry)
+        : Arrays.stream(inside).map(File::toPath).sorted();
   }
 
   private static Optional<Path> file(URL url) {
