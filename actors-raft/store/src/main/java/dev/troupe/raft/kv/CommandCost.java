@@ -24,7 +24,7 @@ record CommandCost(Store store, KvReader one) {
 
   /** See {@link dev.troupe.raft.StateMachine#mayTakeLong}. */
   boolean mayTakeLong() {
-    Invocation command = one.invocation();
+    Invocation command = Invocation.decode(one);
     if (command == null) {
       return false;
     }

@@ -229,7 +229,7 @@ final class Commands {
   }
 
   private byte[] incrBy(Entry old) {
-    Long before = old == null ? Long.valueOf(0) : Queries.integer(old.value());
+    Long before = old == null ? Long.valueOf(0) : Decimals.integer(old.value());
     if (before == null) {
       return KvErrors.NOT_AN_INTEGER;
     }

@@ -64,30 +64,6 @@ public final class Databases {
             .array();
   }
 
-  /** Rewrites a command for a client that has selected a database. */
-  public static byte[] scope(int database, byte[] command) {
-    KvReader ask = database == 0 ? null : new KvReader();
-    if (ask == null || !ask.read(command)) {
-      return command;
-    }
-    KvOp op = ask.op();
-    if ((op == KvOp.RENAME || op == KvOp.COPY) && ask.has(KvCommand.ACROSS)) {
-      return command;
-    }
-    byte[][] arguments = ask.arguments().toArray(byte[][]::new);
-    for (int at : KeyPositions.of(ask)) {
-      arguments[at] = qualify(database, arguments[at]);
-    }
-    int flags =
-        command[1]
-            | switch (op) {
-              case SCAN, KEYS, DBSIZE, RANDOMKEY, FLUSH -> database;
-              default -> 0;
-            };
-    return KvCommand.encode(
-        op, flags, ask.wholeNumber(), op == KvOp.EVAL ? database : ask.second(), arguments);
-  }
-
   /** The one database that a {@link KvOp#FLUSH} empties; negative if it empties all. */
   public static int flushedBy(byte[] flush) {
     return (flush[1] & KvCommand.ONE_DATABASE) == 0 ? -1 : flush[1] & FLAG_BITS;

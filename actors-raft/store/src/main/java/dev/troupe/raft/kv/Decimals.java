@@ -8,7 +8,7 @@ import java.math.RoundingMode;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
 
-/** INCRBYFLOAT: decimal arithmetic, which is the same on each JVM, in the range that Redis has. */
+/** Decimal numbers in the range that Redis has. INCRBYFLOAT's sums are the same on each JVM. */
 @InternalApi
 public final class Decimals {
 
@@ -20,6 +20,20 @@ public final class Decimals {
       Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d{1,6})?");
 
   private Decimals() {}
+
+  /** A decimal integer as Redis takes one: no sign but '-', no leading zero, no space. */
+  static Long integer(byte[] value) {
+    if (value.length == 0 || value.length > 20) {
+      return null;
+    }
+    try {
+      String text = new String(value, ISO_8859_1);
+      long parsed = Long.parseLong(text);
+      return Long.toString(parsed).equals(text) ? parsed : null;
+    } catch (NumberFormatException e) {
+      return null;
+    }
+  }
 
   /** Throws the error if the bytes are no number. */
   public static void check(byte[] bytes, String error) throws CommandException {

@@ -1,6 +1,5 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.command.Invocation;
 import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -59,6 +58,12 @@ public final class KvCommand {
 
   /** Scripts, transactions and commands on collections: the commands and limits of revision 6. */
   @InternalApi public static final int REVISION_6 = 1 << 6;
+
+  /** Of a command on collections: its reply may be large. */
+  @InternalApi public static final int BULKY = 1 << 1;
+
+  /** Of EVAL: the argument at which its keys begin, after the limits and the script. */
+  static final int FIRST_SCRIPT_KEY = 2;
 
   /** RENAME: a missing key is no error, as for MOVE. */
   static final int MOVE = 1 << 1;
@@ -175,7 +180,7 @@ public final class KvCommand {
     return switch (op) {
       case GETDEL, GETEX, EXEC, EVAL -> true;
       case SET -> (flags & GET) != 0;
-      case COLLECTION_QUERY, COLLECTION_WRITE -> (flags & Invocation.BULKY) != 0;
+      case COLLECTION_QUERY, COLLECTION_WRITE -> (flags & BULKY) != 0;
       default -> op.isBulkyQuery();
     };
   }

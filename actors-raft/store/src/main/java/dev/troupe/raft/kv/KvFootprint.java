@@ -78,7 +78,7 @@ public final class KvFootprint {
   private void addScript(KvReader ask) {
     runsScript = true;
     int before = keys.size();
-    addKeys(ask, Scripts.FIRST_KEY, Scripts.FIRST_KEY + ask.number(), 1, true);
+    addKeys(ask, KvCommand.FIRST_SCRIPT_KEY, KvCommand.FIRST_SCRIPT_KEY + ask.number(), 1, true);
     if (ask.has(KvCommand.SAME_SLOT)) {
       keys.subList(before, keys.size()).forEach(use -> slots.add(Slots.of(use.key())));
     }

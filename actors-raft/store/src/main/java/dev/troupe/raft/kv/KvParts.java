@@ -50,7 +50,7 @@ public record KvParts(byte[] whole, List<byte[]> watched, List<byte[]> commands)
   public static Optional<Invocation> invocation(byte[] command) {
     KvReader ask = new KvReader();
     return ask.read(command) && ask.op().isOfCollections()
-        ? Optional.ofNullable(ask.invocation())
+        ? Optional.ofNullable(Invocation.decode(ask))
         : Optional.empty();
   }
 }

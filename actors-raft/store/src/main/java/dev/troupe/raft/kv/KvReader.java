@@ -1,12 +1,13 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.command.Invocation;
+import org.apache.pekko.annotation.InternalApi;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /** Takes a {@link KvCommand} apart, in place. One reader serves many commands, in turn. */
-final class KvReader {
+@InternalApi
+public final class KvReader {
 
   private byte[] command;
   private int at;
@@ -54,11 +55,11 @@ final class KvReader {
     return true;
   }
 
-  KvOp op() {
+  public KvOp op() {
     return op;
   }
 
-  boolean has(int flag) {
+  public boolean has(int flag) {
     return (flags & flag) != 0;
   }
 
@@ -76,7 +77,7 @@ final class KvReader {
     return flags;
   }
 
-  List<byte[]> arguments() {
+  public List<byte[]> arguments() {
     List<byte[]> all = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       all.add(copy(i));
@@ -84,17 +85,12 @@ final class KvReader {
     return all;
   }
 
-  /** Of a command on collections; null if it is malformed. */
-  Invocation invocation() {
-    return Invocation.decode(!op.isQuery(), flags, number, second, arguments());
-  }
-
   long number() {
     return isAttempt() ? (int) number : number;
   }
 
   /** The first number as it is encoded: see {@link KvCommand#ofRevision6}. */
-  long wholeNumber() {
+  public long wholeNumber() {
     return number;
   }
 
@@ -107,7 +103,7 @@ final class KvReader {
     return number >> Integer.SIZE << 20;
   }
 
-  long second() {
+  public long second() {
     return second;
   }
 

@@ -53,7 +53,7 @@ public final class KvSyntax {
 
   /** True if so many words fit an arity, which is negative for "at least". */
   public static boolean fits(int arity, int words) {
-    return arity >= 0 ? words == arity : words >= -arity;
+    return Command.fits(arity, words);
   }
 
   /** Null if the store has no such command. */
@@ -134,8 +134,8 @@ public final class KvSyntax {
 
   private static void scripts() {
     String flags = "noscript movablekeys scripting";
-    add("eval", -3, flags, 0, 0, 0, "Runs a Lua script", ScriptSyntax.eval(0));
-    add("evalsha", -3, flags, 0, 0, 0, "... by its digest", ScriptSyntax.eval(KvCommand.BY_DIGEST));
+    add("eval", -3, flags, 0, 0, 0, "Runs a Lua script", eval(0));
+    add("evalsha", -3, flags, 0, 0, 0, "... by its digest", eval(KvCommand.BY_DIGEST));
     add(
         "eval_ro",
         -3,
@@ -144,7 +144,7 @@ public final class KvSyntax {
         0,
         0,
         "Runs a script that only reads",
-        ScriptSyntax.eval(KvCommand.READ_ONLY));
+        eval(KvCommand.READ_ONLY));
     add(
         "evalsha_ro",
         -3,
@@ -153,8 +153,12 @@ public final class KvSyntax {
         0,
         0,
         "... by its digest",
-        ScriptSyntax.eval(KvCommand.READ_ONLY | KvCommand.BY_DIGEST));
+        eval(KvCommand.READ_ONLY | KvCommand.BY_DIGEST));
     add("script", -2, "noscript scripting", 0, 0, 0, "The script cache", ScriptSyntax::script);
+  }
+
+  private static Parser eval(int flags) {
+    return (c, limits) -> ScriptSyntax.eval(flags, c, limits);
   }
 
   private static void add(Command command) {

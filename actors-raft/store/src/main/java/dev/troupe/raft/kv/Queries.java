@@ -197,7 +197,7 @@ final class Queries {
 
   /** What Redis chooses when it is given this value by SET. */
   private static String encoding(byte[] value) {
-    if (integer(value) != null) {
+    if (Decimals.integer(value) != null) {
       return "int";
     }
     return value.length <= LONGEST_EMBEDDED ? "embstr" : "raw";
@@ -270,19 +270,5 @@ final class Queries {
 
   private static long rounded(long millis) {
     return millis / 1000 + (millis % 1000 >= 500 ? 1 : 0);
-  }
-
-  /** A decimal integer as Redis takes one: no sign but '-', no leading zero, no space. */
-  static Long integer(byte[] value) {
-    if (value.length == 0 || value.length > 20) {
-      return null;
-    }
-    try {
-      String text = new String(value, ISO_8859_1);
-      long parsed = Long.parseLong(text);
-      return Long.toString(parsed).equals(text) ? parsed : null;
-    } catch (NumberFormatException e) {
-      return null;
-    }
   }
 }

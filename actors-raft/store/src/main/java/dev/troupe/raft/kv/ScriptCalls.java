@@ -112,7 +112,7 @@ final class ScriptCalls {
     admit(form, command);
     share.charge(command.is(0, "restore") ? limits.maxValueBytes() : 0); // it may be compressed
     byte[] payload =
-        Databases.scope(database, form.parser().encode(command, share.limitsOfCall(limits)));
+        KeyPositions.scope(database, form.parser().encode(command, share.limitsOfCall(limits)));
     KvCommand.addFlag(payload, KvCommand.REVISED);
     if (reach != null && !command.is(0, "publish")) {
       long unloaded = store.bytes();

@@ -10,11 +10,7 @@ final class ScriptSyntax {
 
   private ScriptSyntax() {}
 
-  static KvSyntax.Parser eval(int flags) {
-    return (c, limits) -> eval(flags, c, limits);
-  }
-
-  private static byte[] eval(int flags, Words c, KvSettings limits) throws CommandException {
+  static byte[] eval(int flags, Words c, KvSettings limits) throws CommandException {
     long keys = c.integer(2);
     if (keys < 0) {
       throw new CommandException("ERR Number of keys can't be negative");

@@ -1,5 +1,6 @@
 package dev.troupe.raft.kv;
 
+import static dev.troupe.raft.kv.KvCommand.FIRST_SCRIPT_KEY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.raft.script.ScriptEngine;
@@ -12,7 +13,6 @@ import java.util.stream.IntStream;
 final class Scripts {
 
   private static final int RESP3 = 3;
-  static final int FIRST_KEY = 2;
 
   private final ScriptEngine engine = new ScriptEngine();
   private boolean confined;
@@ -83,8 +83,8 @@ final class Scripts {
   }
 
   private byte[] eval(Store store, KvReader ask, long time, long room) throws CommandException {
-    KvSettings limits = ask.count() < FIRST_KEY ? null : ScriptSyntax.limits(ask.copy(0));
-    if (limits == null || ask.number() < 0 || ask.number() > ask.count() - FIRST_KEY) {
+    KvSettings limits = ask.count() < FIRST_SCRIPT_KEY ? null : ScriptSyntax.limits(ask.copy(0));
+    if (limits == null || ask.number() < 0 || ask.number() > ask.count() - FIRST_SCRIPT_KEY) {
       return KvErrors.MALFORMED;
     }
     byte[] source = ask.has(KvCommand.BY_DIGEST) ? store.scripts().use(ask.copy(1)) : ask.copy(1);
@@ -97,18 +97,18 @@ final class Scripts {
       store.scripts().add(source);
     }
     ScriptCalls calls = new ScriptCalls(store, access(ask, script), limits, time, share);
-    int args = FIRST_KEY + (int) ask.number();
+    int args = FIRST_SCRIPT_KEY + (int) ask.number();
     if (ask.has(KvCommand.STRICT)) {
       calls.beStrict();
     }
     if (confined) {
       calls.confineTo(
-          new ScriptReach(copies(ask, FIRST_KEY, args), ask.has(KvCommand.SAME_SLOT), load));
+          new ScriptReach(copies(ask, FIRST_SCRIPT_KEY, args), ask.has(KvCommand.SAME_SLOT), load));
     }
     if (ask.has(KvCommand.TYPES)) {
       calls.serveTypes((int) ask.second() & Databases.FLAG_BITS, ask.has(KvCommand.REVISION_6));
     }
-    List<byte[]> keys = copies(ask, FIRST_KEY, args).stream().map(Databases::name).toList();
+    List<byte[]> keys = copies(ask, FIRST_SCRIPT_KEY, args).stream().map(Databases::name).toList();
     Supplier<byte[]> run =
         () ->
             engine.run(

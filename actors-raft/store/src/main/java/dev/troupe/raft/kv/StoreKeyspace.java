@@ -9,7 +9,7 @@ import dev.troupe.raft.kv.command.Keyspace;
 record StoreKeyspace(Store store, long time, boolean countsHits) implements Keyspace {
   /** {@code room} bounds the reply, beside the command's own limit. */
   static byte[] run(Store store, KvReader ask, long time, long room) {
-    Invocation command = ask.invocation();
+    Invocation command = Invocation.decode(ask);
     try {
       return command == null
           ? KvErrors.MALFORMED

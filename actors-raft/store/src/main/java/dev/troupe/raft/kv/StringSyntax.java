@@ -117,7 +117,7 @@ final class StringSyntax {
   }
 
   private static long bitOffset(Words c) throws CommandException {
-    Long offset = Queries.integer(c.bytes(2));
+    Long offset = Decimals.integer(c.bytes(2));
     if (offset == null || offset >>> Integer.SIZE != 0) {
       throw new CommandException("ERR bit offset is not an integer or out of range");
     }

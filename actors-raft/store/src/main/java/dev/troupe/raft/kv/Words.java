@@ -65,7 +65,7 @@ public interface Words extends KvCommand.Arguments {
 
   /** A decimal integer as Redis takes one: no sign but '-', no leading zero, no space. */
   default long integer(int argument) throws CommandException {
-    Long number = Queries.integer(bytes(argument));
+    Long number = Decimals.integer(bytes(argument));
     if (number == null) {
       throw CommandException.notAnInteger();
     }

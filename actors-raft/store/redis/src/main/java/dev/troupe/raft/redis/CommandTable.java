@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.KeyPositions;
 import static dev.troupe.raft.redis.CommandSpec.Immediate;
 import static dev.troupe.raft.redis.CommandSpec.OnConnection;
 import static dev.troupe.raft.redis.CommandSpec.OnKeys;
@@ -235,7 +236,7 @@ final class CommandTable {
     if (front.isFull() && spec.grows(command)) {
       throw front.whyFull();
     }
-    byte[] payload = Databases.scope(command.database(), body.encode(command, front.limits));
+    byte[] payload = KeyPositions.scope(command.database(), body.encode(command, front.limits));
     KvOp op = KvCommand.op(payload);
     front.requireRevision(op, spec.name());
     if (op == KvOp.EVAL && !connection.client().login.mayWrite()) {

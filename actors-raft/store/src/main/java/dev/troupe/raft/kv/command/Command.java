@@ -45,6 +45,11 @@ public record Command(
     default void check(Words c) throws CommandException {}
   }
 
+  /** True if so many words, with the name, suit this arity. */
+  public static boolean fits(int arity, int words) {
+    return arity >= 0 ? words == arity : words >= -arity;
+  }
+
   /** True if a full store refuses these words, whose command has these flags. */
   public static boolean grows(List<String> flags, Words c) {
     return flags.contains("denyoom")

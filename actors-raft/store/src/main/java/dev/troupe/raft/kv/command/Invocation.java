@@ -1,12 +1,12 @@
 package dev.troupe.raft.kv.command;
 
+import dev.troupe.raft.kv.KvReader;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSettings;
-import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Words;
 import java.util.ArrayList;
@@ -28,9 +28,6 @@ import org.apache.pekko.annotation.InternalApi;
 public record Invocation(
     Command command, List<byte[]> words, boolean resp2, long room, long extra, boolean revision6) {
   private static final int RESP2 = 1;
-
-  /** The flag of a command whose reply may be large. */
-  public static final int BULKY = 1 << 1;
 
   /** The flag of a command that a full store refuses. */
   public static final int GROWS = 1 << 2;
@@ -61,17 +58,17 @@ public record Invocation(
         command, words, c.isResp2(), limits.maxReplyBytes(), extra, c.hasRevision6());
   }
 
-  /** From the parts of an encoded command; null if they make none. */
-  public static Invocation decode(
-      boolean writes, int flags, long number, long second, List<byte[]> words) {
+  /** From an encoded command on collections; null if it is malformed. */
+  public static Invocation decode(KvReader ask) {
+    List<byte[]> words = ask.arguments();
     Command command =
         words.isEmpty() ? null : CollectionCommands.named(new String(words.get(0), ISO_8859_1));
-    boolean revision6 = (flags & KvCommand.REVISION_6) != 0;
+    boolean revision6 = ask.has(KvCommand.REVISION_6);
     return command == null
-            || command.writes() != writes
-            || !KvSyntax.fits(command.arity(), words.size())
+            || command.writes() == ask.op().isQuery()
+            || !Command.fits(command.arity(), words.size())
         ? null
-        : new Invocation(command, words, (flags & RESP2) != 0, number, second, revision6);
+        : new Invocation(command, words, ask.has(RESP2), ask.wholeNumber(), ask.second(), revision6);
   }
 
   public byte[] encode() {
@@ -80,7 +77,7 @@ public record Invocation(
             | (resp2 ? RESP2 : 0)
             | (revision6 ? KvCommand.REVISION_6 : 0)
             | (revision6 && isUnbounded() ? UNBOUNDED : 0)
-            | (command.has(Command.Trait.BULKY) ? BULKY : 0)
+            | (command.has(Command.Trait.BULKY) ? KvCommand.BULKY : 0)
             | (Command.grows(command.flags(), new WordList(words)) ? GROWS : 0);
     KvOp op = command.writes() ? KvOp.COLLECTION_WRITE : KvOp.COLLECTION_QUERY;
     return KvCommand.encode(op, flags, room, extra, words.toArray(byte[][]::new));

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
-import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.kv.Resp;
 import java.io.ByteArrayOutputStream;
@@ -68,7 +67,7 @@ public record Pieces(List<byte[]> trials, Function<List<byte[]>, Outcome> combin
       }
       words.add(command.words().get(key));
       words.addAll(command.words().subList(keys[keys.length - 1] + 1, command.words().size()));
-      if (!KvSyntax.fits(command.command().arity(), words.size())) {
+      if (!Command.fits(command.command().arity(), words.size())) {
         return failing(CommandException.syntax());
       }
       trials.add(command.withWords(words).encode());

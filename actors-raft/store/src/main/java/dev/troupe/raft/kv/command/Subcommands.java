@@ -1,7 +1,6 @@
 package dev.troupe.raft.kv.command;
 
 import dev.troupe.raft.kv.CommandException;
-import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Words;
 import java.util.Locale;
@@ -40,7 +39,7 @@ final class Subcommands implements Command.Action {
     Subcommand chosen = all.get(name);
     if (chosen == null) {
       throw tryHelp(c, "unknown subcommand");
-    } else if (!KvSyntax.fits(chosen.arity(), c.count())) {
+    } else if (!Command.fits(chosen.arity(), c.count())) {
       throw CommandException.refusal(
           CommandException.arity(c.excerpt(0).toLowerCase(Locale.ROOT) + "|" + name).getMessage());
     }
