@@ -47,7 +47,9 @@ class UncheckedFilesTest {
 
     /** A file keeps its exemption in the packages that were split from its own. */
     private String originalFile() {
-      return file.replaceFirst("^(dev/troupe/app)/(\\w+/cli|options|files)/", "$1/cli/")
+      return file.replaceFirst(
+              "^(dev/troupe/raft/\\w+)/(syntax|keyspace|snapshot|scripting|resp)/", "$1/")
+          .replaceFirst("^(dev/troupe/app)/(\\w+/cli|options|files)/", "$1/cli/")
           .replaceFirst("^(dev/troupe/app/(node|ops))/\\w+/", "$1/");
     }
 

@@ -4,7 +4,7 @@ import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.KvFootprint;
 import dev.troupe.raft.kv.KvOp;
-import dev.troupe.raft.kv.OfSlots;
+import dev.troupe.raft.kv.keyspace.OfSlots;
 import dev.troupe.shards.Operation.Result;
 import dev.troupe.shards.ShardMessage.Executed;
 import dev.troupe.shards.ShardMessage.Work;

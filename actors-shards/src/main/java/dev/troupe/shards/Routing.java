@@ -2,8 +2,8 @@ package dev.troupe.shards;
 
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.KvOp;
-import dev.troupe.raft.kv.Refusals;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.syntax.Refusals;
 import dev.troupe.shards.ShardMessage.Aborted;
 import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Executed;

@@ -1,11 +1,11 @@
 package dev.troupe.shards;
 
 import dev.troupe.raft.StateMachine;
-import dev.troupe.raft.kv.FeedPage;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.kv.events.FeedPage;
 import dev.troupe.shards.GroupState.Saved;
 import dev.troupe.shards.ShardMessage.Abort;
 import dev.troupe.shards.ShardMessage.Commit;

@@ -1,12 +1,12 @@
 package dev.troupe.shards;
 
 import dev.troupe.raft.kv.Databases;
-import dev.troupe.raft.kv.FeedEvent;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvRow;
 import dev.troupe.raft.kv.KvScratch;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.events.FeedEvent;
 import dev.troupe.shards.Operation.InSession;
 import dev.troupe.shards.Operation.Result;
 import dev.troupe.shards.SessionRules.Session;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.Call;
-import dev.troupe.raft.kv.FeedPage;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvWatch;
+import dev.troupe.raft.kv.events.FeedPage;
 import dev.troupe.shards.ShardMessage.Activate;
 import dev.troupe.shards.ShardMessage.Commit;
 import dev.troupe.shards.ShardMessage.Install;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Databases;
+import dev.troupe.raft.kv.KeyPositions;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSettings;
@@ -41,7 +42,7 @@ record Said(List<String> words, int database) implements Words {
               | (KvCommand.op(command) == KvOp.EVAL
                   ? KvCommand.TYPES | KvCommand.STRICT | KvCommand.SAME_SLOT
                   : 0));
-      return Databases.scope(database, command);
+      return KeyPositions.scope(database, command);
     } catch (CommandException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

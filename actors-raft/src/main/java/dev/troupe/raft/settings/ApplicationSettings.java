@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
 import dev.troupe.kryo.KryoSerializer;
 import dev.troupe.kryo.SupportedPekko;
-import dev.troupe.raft.GroupAdmin;
+import dev.troupe.raft.Configuration;
 import java.util.Collection;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -65,8 +65,7 @@ public final class ApplicationSettings {
 
   /** Of two bindings that fit equally, Pekko takes any. */
   private static void requireKryo(ActorSystem<?> system) {
-    Serializer found =
-        SerializationExtension.get(system).findSerializerFor(new GroupAdmin.Refused(""));
+    Serializer found = SerializationExtension.get(system).findSerializerFor(Configuration.NONE);
     if (found.identifier() != KryoSerializer.IDENTIFIER) {
       throw new ConfigException.BadValue(
           "pekko.actor.serialization-bindings",

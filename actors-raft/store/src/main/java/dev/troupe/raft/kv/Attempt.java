@@ -1,13 +1,19 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.events.Feed;
+import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.keyspace.UndoLog;
+import dev.troupe.raft.kv.syntax.Refusals;
 import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One run of a script or transaction of revision 6. Redis lacks the store's limits, so no client
  * expects to be stopped half-way: the first {@linkplain Refusals refusal} ends the run, and all its
  * changes are undone. The limits count and do not time, because all members must decide alike.
  */
-final class Attempt {
+@InternalApi
+public final class Attempt {
   /** Passes through a script's {@code pcall}. */
   static final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -48,7 +54,7 @@ final class Attempt {
    * @param memory the bytes that the proposing node can spare
    * @param what names the run in an error
    */
-  static byte[] run(Store store, long memory, String what, Function<Attempt, byte[]> body) {
+  public static byte[] run(Store store, long memory, String what, Function<Attempt, byte[]> body) {
     Attempt attempt = new Attempt(store, memory);
     store.logTo(attempt.log);
     try {
@@ -63,7 +69,7 @@ final class Attempt {
   }
 
   /** Returns the reply, unless it is a refusal. */
-  byte[] accept(byte[] reply) {
+  public byte[] accept(byte[] reply) {
     if (!settled && Refusals.isRefusal(reply)) {
       throw new Refused(reply);
     }
@@ -71,12 +77,12 @@ final class Attempt {
   }
 
   /** The bytes that a script's values may take. */
-  long memory() {
+  public long memory() {
     return memory;
   }
 
   /** A script holds such a reply, its source in the store, and perhaps a new copy there. */
-  long largestReply() {
+  public long largestReply() {
     return memory / 4 * 3;
   }
 
@@ -84,7 +90,7 @@ final class Attempt {
    * Whether a script outside a transaction may return so many bytes. Laravel's returns all the jobs
    * that it has moved, so the undo log makes room for a large reply.
    */
-  boolean endsWithReplyOf(long bytes) {
+  public boolean endsWithReplyOf(long bytes) {
     settled = bytes > LARGE_REPLY && bytes <= largestReply();
     if (settled) {
       log.forget();
@@ -93,7 +99,7 @@ final class Attempt {
   }
 
   /** Executes one command that is no script. */
-  byte[] execute(KvReader command, long time) {
+  public byte[] execute(KvReader command, long time) {
     boolean reads = command.op().isQuery();
     if (!reads) {
       checkGrowth();
@@ -118,7 +124,7 @@ final class Attempt {
     return new Scan(store::table, command, store.hiddenUntil()).charging(this::charge);
   }
 
-  void charge(long more) {
+  public void charge(long more) {
     work += more;
     if (work > MOST_WORK) {
       throw tooLarge("the commands would hold up the store for too long");
@@ -126,7 +132,7 @@ final class Attempt {
   }
 
   /** Rows that a {@link KvScratch} has fetched are no growth. */
-  void loaded(long bytes) {
+  public void loaded(long bytes) {
     bytesBefore += bytes;
   }
 

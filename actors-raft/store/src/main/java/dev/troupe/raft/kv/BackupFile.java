@@ -2,7 +2,10 @@ package dev.troupe.raft.kv;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.snapshot.ChunkInput;
+import dev.troupe.raft.kv.snapshot.ChunkOutput;
 import dev.troupe.raft.kv.value.Aggregate;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.Fragment;
@@ -85,14 +88,16 @@ public final class BackupFile {
   }
 
   /** Gathers the records of a page. */
-  static final class Records {
+  @InternalApi
+  public static final class Records {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private int keys;
 
     /**
      * Adds a string, or a collection's elements from an index on. Returns the next; 0 at its end.
      */
-    int add(Entry e, int from) {
+    @InternalApi
+    public int add(Entry e, int from) {
       Fragment fragment =
           e.content instanceof Aggregate collection ? Fragment.of(collection, from) : null;
       out.writeBytes(
@@ -109,15 +114,18 @@ public final class BackupFile {
     }
 
     /** Counts a collection with its last fragment. */
-    int keys() {
+    @InternalApi
+    public int keys() {
       return keys;
     }
 
-    int size() {
+    @InternalApi
+    public int size() {
       return out.size();
     }
 
-    byte[] toBytes() {
+    @InternalApi
+    public byte[] toBytes() {
       return out.toByteArray();
     }
   }

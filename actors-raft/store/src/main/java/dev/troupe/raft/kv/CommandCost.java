@@ -1,12 +1,15 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
 import dev.troupe.raft.kv.command.Command;
 import dev.troupe.raft.kv.command.Invocation;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.Store;
 import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Estimates the work of one command before it runs, in bytes copied or what takes as long. */
-record CommandCost(Store store, KvReader one) {
+@InternalApi
+public record CommandCost(Store store, KvReader one) {
   private static final int WORK_PER_KEY = 256;
   private static final int WORK_PER_SLOT = 8;
   private static final int WORK_PER_DIGIT = 256;
@@ -36,7 +39,7 @@ record CommandCost(Store store, KvReader one) {
     return bytes > SMALL_BYTES || command.command().has(Command.Trait.RANDOM);
   }
 
-  long expectedWork() {
+  public long expectedWork() {
     long slots = (long) WORK_PER_SLOT * Slots.COUNT;
     return (long) WORK_PER_KEY * one.count()
         + switch (one.op()) {

@@ -2,25 +2,30 @@ package dev.troupe.raft.kv;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.events.KeyEvents;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.keyspace.WrongTypeException;
 import dev.troupe.raft.kv.value.Fragment;
 import java.util.Arrays;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What changes the store. */
-final class Commands {
+@InternalApi
+public final class Commands {
 
   private final Store store;
   private final KvReader ask;
   private final long time;
   private final Key key = new Key();
 
-  Commands(Store store, KvReader ask, long time) {
+  public Commands(Store store, KvReader ask, long time) {
     this.store = store;
     this.ask = ask;
     this.time = time;
   }
 
-  byte[] apply() {
+  public byte[] apply() {
     try {
       return execute();
     } catch (WrongTypeException e) {

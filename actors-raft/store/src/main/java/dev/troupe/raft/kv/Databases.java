@@ -18,7 +18,7 @@ public final class Databases {
   private static final byte[] MARK = HexFormat.of().parseHex("fff5c1db9e07a4e3");
 
   /** The bits of a command about all keys that hold its database. */
-  static final int FLAG_BITS = COUNT - 1;
+  public static final int FLAG_BITS = COUNT - 1;
 
   private Databases() {}
 

@@ -22,7 +22,7 @@ public final class Decimals {
   private Decimals() {}
 
   /** A decimal integer as Redis takes one: no sign but '-', no leading zero, no space. */
-  static Long integer(byte[] value) {
+  public static Long integer(byte[] value) {
     if (value.length == 0 || value.length > 20) {
       return null;
     }

@@ -2,13 +2,15 @@ package dev.troupe.raft.kv;
 
 import dev.troupe.raft.kv.value.Murmur;
 import java.util.Arrays;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A key inside a larger array, with its slot and its hash: set once for each command, so that a
  * look-up copies nothing. The hash is the same on each member and in each JVM, as the order of SCAN
  * comes from it.
  */
-final class Key {
+@InternalApi
+public final class Key {
 
   private byte[] bytes;
   private int offset;
@@ -27,7 +29,7 @@ final class Key {
     return this;
   }
 
-  Key set(byte[] whole) {
+  public Key set(byte[] whole) {
     return set(whole, 0, whole.length);
   }
 
@@ -36,29 +38,29 @@ final class Key {
   }
 
   /** The index of its table in a store. */
-  int table() {
+  public int table() {
     return table;
   }
 
-  static int table(int database, int slot) {
+  public static int table(int database, int slot) {
     return database * Slots.COUNT + slot;
   }
 
-  int hash() {
+  public int hash() {
     return hash;
   }
 
-  byte[] copy() {
+  public byte[] copy() {
     return Arrays.copyOfRange(bytes, offset, offset + length);
   }
 
-  boolean is(byte[] other) {
+  public boolean is(byte[] other) {
     return other.length == length
         && Arrays.equals(bytes, offset, offset + length, other, 0, length);
   }
 
   /** In the order of the bytes, taken as unsigned. */
-  int compareTo(byte[] other) {
+  public int compareTo(byte[] other) {
     return Arrays.compareUnsigned(bytes, offset, offset + length, other, 0, other.length);
   }
 

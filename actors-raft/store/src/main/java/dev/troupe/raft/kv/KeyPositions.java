@@ -1,8 +1,8 @@
 package dev.troupe.raft.kv;
 
-import org.apache.pekko.annotation.InternalApi;
 import dev.troupe.raft.kv.command.Invocation;
 import java.util.Arrays;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Finds the arguments of a single command that are keys. */
 @InternalApi
@@ -19,7 +19,8 @@ public final class KeyPositions {
         Invocation command = Invocation.decode(ask);
         yield command == null ? NONE : command.keyPositions();
       }
-      case EVAL -> range(ask, KvCommand.FIRST_SCRIPT_KEY, KvCommand.FIRST_SCRIPT_KEY + ask.number(), 1);
+      case EVAL ->
+          range(ask, KvCommand.FIRST_SCRIPT_KEY, KvCommand.FIRST_SCRIPT_KEY + ask.number(), 1);
       case MGET, DEL, EXISTS, WATCH -> range(ask, 0, ask.count(), 1);
       case MSET, MSETNX -> range(ask, 0, ask.count(), 2);
       case LCS, RENAME, COPY -> range(ask, 0, 2, 1);

@@ -36,7 +36,7 @@ public final class KvCommand {
   public static final int REVISED = 1 << 7;
 
   /** EVAL: the script is named by its SHA-1. */
-  static final int BY_DIGEST = 1;
+  @InternalApi public static final int BY_DIGEST = 1;
 
   /** EVAL: the script must not write. */
   @InternalApi public static final int READ_ONLY = 1 << 1;
@@ -50,7 +50,10 @@ public final class KvCommand {
    */
   public static final int SAME_SLOT = 1 << 3;
 
-  /** EVAL: the script gets the errors of {@link Missing}, and no keys after a refused SELECT. */
+  /**
+   * EVAL: the script gets the errors of {@link dev.troupe.raft.kv.syntax.Missing}, and no keys
+   * after a refused SELECT.
+   */
   @InternalApi public static final int STRICT = 1 << 4;
 
   /** EVAL: the script has the commands of revision 5 and wider limits, and is undone at a limit. */
@@ -63,25 +66,25 @@ public final class KvCommand {
   @InternalApi public static final int BULKY = 1 << 1;
 
   /** Of EVAL: the argument at which its keys begin, after the limits and the script. */
-  static final int FIRST_SCRIPT_KEY = 2;
+  @InternalApi public static final int FIRST_SCRIPT_KEY = 2;
 
   /** RENAME: a missing key is no error, as for MOVE. */
-  static final int MOVE = 1 << 1;
+  @InternalApi public static final int MOVE = 1 << 1;
 
   /** RENAME, COPY: each key has its {@linkplain Databases database} already. */
-  static final int ACROSS = 1 << 2;
+  @InternalApi public static final int ACROSS = 1 << 2;
 
   /** RESTORE: the value is a collection, as one fragment. */
-  static final int COLLECTION = 1 << 1;
+  @InternalApi public static final int COLLECTION = 1 << 1;
 
   /** FLUSH: only the database in the lowest four bits. */
-  static final int ONE_DATABASE = 1 << 4;
+  @InternalApi public static final int ONE_DATABASE = 1 << 4;
 
   /** SCAN: the three bits from this one on are 0, or one more than the code of the wanted type. */
-  static final int TYPE_SHIFT = 4;
+  @InternalApi public static final int TYPE_SHIFT = 4;
 
   /** SETBIT: the new bit. */
-  static final int ONE = 1;
+  @InternalApi public static final int ONE = 1;
 
   /** SET, MSETNX: only if the key is not there. */
   public static final int NX = 1;

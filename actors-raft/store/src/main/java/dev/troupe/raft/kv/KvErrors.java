@@ -1,9 +1,12 @@
 package dev.troupe.raft.kv;
 
-/** The errors that only the state can tell. */
-final class KvErrors {
+import org.apache.pekko.annotation.InternalApi;
 
-  static final byte[] MALFORMED =
+/** The errors that only the state can tell. */
+@InternalApi
+public final class KvErrors {
+
+  public static final byte[] MALFORMED =
       Resp.error("ERR the log holds what is no command of this version");
   static final byte[] NOT_AN_INTEGER = Resp.error("ERR value is not an integer or out of range");
   static final byte[] OVERFLOW = Resp.error("ERR increment or decrement would overflow");
@@ -18,8 +21,9 @@ final class KvErrors {
   static final byte[] WRONG_TYPE = Resp.error(CommandException.wrongType().getMessage());
   static final byte[] NO_SUCH_KEY = Resp.error("ERR no such key");
   static final byte[] KEY_EXISTS = Resp.error("BUSYKEY Target key name already exists.");
-  static final byte[] NO_SCRIPT = Resp.error("NOSCRIPT No matching script. Please use EVAL.");
-  static final byte[] SCRIPT_REPLY_TOO_LARGE =
+  public static final byte[] NO_SCRIPT =
+      Resp.error("NOSCRIPT No matching script. Please use EVAL.");
+  public static final byte[] SCRIPT_REPLY_TOO_LARGE =
       Resp.error("ERR the script has run, but its reply is over troupe.kv.max-reply-bytes");
 
   private KvErrors() {}

@@ -100,7 +100,10 @@ public enum KvOp {
   /** Changes that setting to the number. */
   @InternalApi
   SET_KEY_EVENTS(55, Kind.COMMAND, 5),
-  /** A node's {@linkplain SubscriberCounts#report report} of its subscribers. */
+  /**
+   * A node's {@linkplain dev.troupe.raft.kv.events.SubscriberCounts#report report} of its
+   * subscribers.
+   */
   @InternalApi
   SUBSCRIBERS(63, Kind.COMMAND, 6);
 

@@ -1,9 +1,9 @@
 package dev.troupe.raft.kv;
 
-import org.apache.pekko.annotation.InternalApi;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Takes a {@link KvCommand} apart, in place. One reader serves many commands, in turn. */
 @InternalApi
@@ -22,7 +22,7 @@ public final class KvReader {
   private int[] lengths = new int[8];
 
   /** False if these bytes are no command. */
-  boolean read(byte[] bytes) {
+  public boolean read(byte[] bytes) {
     return read(bytes, 0, bytes.length);
   }
 
@@ -73,7 +73,7 @@ public final class KvReader {
     return flags & Databases.FLAG_BITS;
   }
 
-  int flags() {
+  public int flags() {
     return flags;
   }
 
@@ -85,7 +85,7 @@ public final class KvReader {
     return all;
   }
 
-  long number() {
+  public long number() {
     return isAttempt() ? (int) number : number;
   }
 
@@ -95,11 +95,11 @@ public final class KvReader {
   }
 
   /** True for a script or transaction that runs as an {@link Attempt}. */
-  boolean isAttempt() {
+  public boolean isAttempt() {
     return has(KvCommand.REVISION_6) && op.runsCommands();
   }
 
-  long memoryBytes() {
+  public long memoryBytes() {
     return number >> Integer.SIZE << 20;
   }
 
@@ -112,7 +112,7 @@ public final class KvReader {
     return end - start;
   }
 
-  int count() {
+  public int count() {
     return count;
   }
 
@@ -124,7 +124,7 @@ public final class KvReader {
     return lengths[argument];
   }
 
-  byte[] copy(int argument) {
+  public byte[] copy(int argument) {
     int offset = offsets[argument];
     return Arrays.copyOfRange(command, offset, offset + lengths[argument]);
   }

@@ -2,7 +2,7 @@ package dev.troupe.raft.kv;
 
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
 import dev.troupe.raft.kv.value.Aggregate;
 import org.apache.pekko.annotation.InternalApi;
 

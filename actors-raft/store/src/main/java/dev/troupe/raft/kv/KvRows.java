@@ -1,6 +1,9 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.events.FeedEvent;
+import dev.troupe.raft.kv.keyspace.SlotTable;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.Store;
 import dev.troupe.raft.kv.value.Aggregate;
 import java.util.List;
 import java.util.function.BiConsumer;

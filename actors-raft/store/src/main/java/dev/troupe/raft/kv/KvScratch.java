@@ -1,6 +1,10 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.events.Feed;
+import dev.troupe.raft.kv.events.FeedEvent;
+import dev.troupe.raft.kv.events.KeyEvents;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.Store;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

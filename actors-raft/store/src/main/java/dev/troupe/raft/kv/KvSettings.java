@@ -1,6 +1,7 @@
 package dev.troupe.raft.kv;
 
 import com.typesafe.config.Config;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The limits of one command, and of all that the store holds, checked before it is proposed. They
@@ -58,7 +59,8 @@ public record KvSettings(
         maxBytes(kv));
   }
 
-  KvSettings withReplyBytes(long most) {
+  @InternalApi
+  public KvSettings withReplyBytes(long most) {
     int bytes = (int) Math.max(1, Math.min(most, LARGEST));
     return new KvSettings(
         maxKeyBytes, maxValueBytes, maxArguments, maxCommandBytes, bytes, maxBytes);

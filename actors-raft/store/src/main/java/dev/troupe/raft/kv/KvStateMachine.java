@@ -2,6 +2,12 @@ package dev.troupe.raft.kv;
 
 import dev.troupe.raft.StateMachine;
 import dev.troupe.raft.kv.command.Invocation;
+import dev.troupe.raft.kv.events.FeedPage;
+import dev.troupe.raft.kv.keyspace.SlotTable;
+import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.scripting.Scripts;
+import dev.troupe.raft.kv.snapshot.BackupViews;
+import dev.troupe.raft.kv.snapshot.KvSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

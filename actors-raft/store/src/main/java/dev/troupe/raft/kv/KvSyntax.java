@@ -4,10 +4,15 @@ import dev.troupe.raft.kv.command.CollectionCommands;
 import dev.troupe.raft.kv.command.Command;
 import dev.troupe.raft.kv.command.Invocation;
 import dev.troupe.raft.kv.command.KeySpec;
+import dev.troupe.raft.kv.syntax.KeySyntax;
+import dev.troupe.raft.kv.syntax.ScriptSyntax;
+import dev.troupe.raft.kv.syntax.SetSyntax;
+import dev.troupe.raft.kv.syntax.StringSyntax;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The commands of the store by their names in Redis, and how their words become a {@link
@@ -57,7 +62,8 @@ public final class KvSyntax {
   }
 
   /** Null if the store has no such command. */
-  static Form find(Words command) {
+  @InternalApi
+  public static Form find(Words command) {
     String name = command.excerpt(0).toLowerCase(Locale.ROOT);
     Command later = CollectionCommands.named(name);
     return later == null || command.hasTypes() && later.isServedTo(command) ? ALL.get(name) : null;

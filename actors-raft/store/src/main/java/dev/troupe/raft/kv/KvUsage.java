@@ -2,6 +2,9 @@ package dev.troupe.raft.kv;
 
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.raft.kv.keyspace.ExpiringKeys;
+import dev.troupe.raft.kv.keyspace.KeyCounts;
+import dev.troupe.raft.kv.keyspace.Store;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

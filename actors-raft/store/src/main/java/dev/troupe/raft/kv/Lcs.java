@@ -2,13 +2,15 @@ package dev.troupe.raft.kv;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** LCS: the longest common subsequence of two values, by dynamic programming. */
-final class Lcs {
+@InternalApi
+public final class Lcs {
 
-  static final int LENGTH = 1;
-  static final int RANGES = 1 << 1;
-  static final int RANGE_LENGTHS = 1 << 2;
+  public static final int LENGTH = 1;
+  public static final int RANGES = 1 << 1;
+  public static final int RANGE_LENGTHS = 1 << 2;
 
   /** Bounds time and memory, as other commands wait meanwhile. */
   static final int MOST_CELLS = 1 << 22;

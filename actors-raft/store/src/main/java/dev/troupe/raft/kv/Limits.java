@@ -9,7 +9,8 @@ public final class Limits {
 
   private Limits() {}
 
-  static void key(Words c, int argument, KvSettings limits) throws CommandException {
+  @InternalApi
+  public static void key(Words c, int argument, KvSettings limits) throws CommandException {
     if (c.length(argument) > limits.maxKeyBytes()) {
       throw over("key", "max-key-bytes", limits.maxKeyBytes());
     }
@@ -23,7 +24,8 @@ public final class Limits {
     }
   }
 
-  static void value(Words c, int argument, KvSettings limits) throws CommandException {
+  @InternalApi
+  public static void value(Words c, int argument, KvSettings limits) throws CommandException {
     if (c.length(argument) > limits.maxValueBytes()) {
       throw over("value", "max-value-bytes", limits.maxValueBytes());
     }
@@ -48,7 +50,8 @@ public final class Limits {
   }
 
   /** The most bytes of a stream's entry, which no move of a shard and no backup can divide. */
-  static int indivisible(Words c, KvSettings limits) {
+  @InternalApi
+  public static int indivisible(Words c, KvSettings limits) {
     return c.isInScript() && !c.hasRevision6()
         ? limits.maxCommandBytes()
         : Math.min(limits.maxCommandBytes(), limits.maxValueBytes() + FURTHER_FIELDS_BYTES);

@@ -1,9 +1,10 @@
 package dev.troupe.raft.kv;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import dev.troupe.raft.kv.SlotTable.Entry;
 import dev.troupe.raft.kv.dump.DumpFormat;
+import dev.troupe.raft.kv.events.KeyEvents;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.keyspace.WrongTypeException;
 import dev.troupe.raft.kv.value.Aggregate;
 import dev.troupe.raft.kv.value.ValueType;
 import java.util.ArrayList;
@@ -11,9 +12,11 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What is asked of the store and changes nothing. */
-final class Queries {
+@InternalApi
+public final class Queries {
 
   private static final byte[] NONE = Resp.simple("none");
   private static final long NO_KEY = -2;
@@ -31,13 +34,13 @@ final class Queries {
   /**
    * @param time from which TTL counts what is left; may be ahead of log time
    */
-  Queries(Store store, KvReader ask, long time) {
+  public Queries(Store store, KvReader ask, long time) {
     this.store = store;
     this.ask = ask;
     this.time = time;
   }
 
-  byte[] answer() {
+  public byte[] answer() {
     try {
       return execute();
     } catch (WrongTypeException e) {

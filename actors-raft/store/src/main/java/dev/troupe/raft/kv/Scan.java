@@ -1,6 +1,7 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.SlotTable;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
 import dev.troupe.raft.kv.value.ValueType;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,8 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.SlotTable;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.Store;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

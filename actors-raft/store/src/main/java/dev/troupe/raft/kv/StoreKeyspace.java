@@ -1,9 +1,11 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
 import dev.troupe.raft.kv.command.Effort;
 import dev.troupe.raft.kv.command.Invocation;
 import dev.troupe.raft.kv.command.Keyspace;
+import dev.troupe.raft.kv.events.FeedEvent;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.Store;
 
 /** Runs the commands on collections on a store. */
 record StoreKeyspace(Store store, long time, boolean countsHits) implements Keyspace {

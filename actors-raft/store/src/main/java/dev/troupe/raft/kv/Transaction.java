@@ -1,6 +1,9 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
+import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.keyspace.Versions;
+import dev.troupe.raft.kv.scripting.Scripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;

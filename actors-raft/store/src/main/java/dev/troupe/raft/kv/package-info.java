@@ -1,6 +1,8 @@
 /**
  * The replicated key-value store: a {@link dev.troupe.raft.StateMachine} with the types of Redis.
- * The packages {@code value} and {@code command} have its collections.
+ * This package has the form of its commands in the log, and applies them. The packages below it
+ * have its parts: {@code syntax}, {@code keyspace}, {@code value} and {@code command} for the
+ * collections, {@code scripting}, {@code events}, {@code snapshot} and {@code dump}.
  *
  * <p>Reading order: {@link dev.troupe.raft.kv.KvCommand} (what stands in the log), {@link
  * dev.troupe.raft.kv.KvStateMachine} (where commands arrive), {@code Commands} and {@code Queries}

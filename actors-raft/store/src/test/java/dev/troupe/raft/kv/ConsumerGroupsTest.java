@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.command.Rebuild;
+import dev.troupe.raft.kv.keyspace.Store;
 import dev.troupe.raft.kv.value.Aggregate;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.Fragment;

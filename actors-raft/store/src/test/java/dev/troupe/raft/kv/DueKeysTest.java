@@ -2,6 +2,7 @@ package dev.troupe.raft.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.kv.keyspace.Store;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package dev.troupe.raft.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.kv.keyspace.ScriptCache;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;

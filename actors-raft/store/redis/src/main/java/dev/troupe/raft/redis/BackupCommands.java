@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.redis.resp.RespCommand;
 
 /** {@code TROUPE.BACKUP <id> <cursor>}: see {@link KvOp#BACKUP}. */
 final class BackupCommands {

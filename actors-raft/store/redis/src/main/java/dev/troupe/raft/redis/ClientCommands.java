@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import dev.troupe.net.users.Login;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;

@@ -5,6 +5,7 @@ import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Slots;
 import dev.troupe.raft.redis.SlotMap.Node;
 import dev.troupe.raft.redis.SlotMap.Range;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.command.CollectionCommands;
 import dev.troupe.raft.kv.command.Command;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

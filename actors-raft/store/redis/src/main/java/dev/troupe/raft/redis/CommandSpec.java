@@ -5,6 +5,7 @@ import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.command.CollectionCommands;
 import dev.troupe.raft.kv.command.Command;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

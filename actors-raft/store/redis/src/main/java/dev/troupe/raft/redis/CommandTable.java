@@ -1,19 +1,19 @@
 package dev.troupe.raft.redis;
 
-import dev.troupe.raft.kv.KeyPositions;
 import static dev.troupe.raft.redis.CommandSpec.Immediate;
 import static dev.troupe.raft.redis.CommandSpec.OnConnection;
 import static dev.troupe.raft.redis.CommandSpec.OnKeys;
 
 import dev.troupe.raft.kv.CommandException;
-import dev.troupe.raft.kv.Databases;
+import dev.troupe.raft.kv.KeyPositions;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvParts;
 import dev.troupe.raft.kv.KvSyntax;
-import dev.troupe.raft.kv.Missing;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.command.Blocking;
+import dev.troupe.raft.kv.syntax.Missing;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,10 +2,11 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Databases;
-import dev.troupe.raft.kv.KeyEvents;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.events.KeyEvents;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.List;
 
 /** Commands about the connection itself. */

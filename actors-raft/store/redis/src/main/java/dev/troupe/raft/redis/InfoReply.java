@@ -2,6 +2,7 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;

@@ -2,6 +2,7 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;

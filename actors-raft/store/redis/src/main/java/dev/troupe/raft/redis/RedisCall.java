@@ -2,7 +2,7 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
-import dev.troupe.raft.kv.OfSlots;
+import dev.troupe.raft.kv.keyspace.OfSlots;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.function.IntPredicate;

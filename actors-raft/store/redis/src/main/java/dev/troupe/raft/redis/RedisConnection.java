@@ -2,9 +2,13 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.kv.CommandException;
-import dev.troupe.raft.kv.Refusals;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Resp2;
+import dev.troupe.raft.kv.syntax.Refusals;
+import dev.troupe.raft.redis.resp.ProtocolException;
+import dev.troupe.raft.redis.resp.ReplyWriter;
+import dev.troupe.raft.redis.resp.RespCommand;
+import dev.troupe.raft.redis.resp.RespDecoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

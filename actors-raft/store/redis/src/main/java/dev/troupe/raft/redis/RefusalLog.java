@@ -1,6 +1,6 @@
 package dev.troupe.raft.redis;
 
-import dev.troupe.raft.kv.Refusals;
+import dev.troupe.raft.kv.syntax.Refusals;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;

@@ -8,6 +8,7 @@ import dev.troupe.raft.kv.KvFootprint;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.List;
 
 /**

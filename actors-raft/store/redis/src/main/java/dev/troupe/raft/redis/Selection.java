@@ -2,7 +2,8 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Databases;
-import dev.troupe.raft.kv.Missing;
+import dev.troupe.raft.kv.syntax.Missing;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.Set;
 
 /**

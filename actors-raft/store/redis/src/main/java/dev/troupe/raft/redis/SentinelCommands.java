@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.redis.resp.RespCommand;
 import dev.troupe.raft.redis.sentinel.SentinelView;
 import java.util.List;
 import java.util.Locale;

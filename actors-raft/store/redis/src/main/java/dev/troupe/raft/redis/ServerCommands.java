@@ -7,6 +7,7 @@ import dev.troupe.raft.kv.Glob;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntPredicate;

@@ -5,6 +5,7 @@ import dev.troupe.raft.SessionOpened;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.redis.CommandSpec.OnKeys;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.List;
 
 /**

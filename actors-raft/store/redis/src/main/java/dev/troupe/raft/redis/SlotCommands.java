@@ -5,6 +5,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Slots;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -21,9 +21,9 @@ public record SlotMap(long epoch, Node self, List<Node> nodes, List<Range> range
   }
 
   /**
-   * A source whose calls heed {@link dev.troupe.raft.kv.OfSlots}. Its node tells clients of Redis
-   * Cluster of its own slots only, as they add up what all masters say. The map must name each
-   * node's {@linkplain RedisServer.Bound#openSlotsPort slots port}. No method may block.
+   * A source whose calls heed {@link dev.troupe.raft.kv.keyspace.OfSlots}. Its node tells clients
+   * of Redis Cluster of its own slots only, as they add up what all masters say. The map must name
+   * each node's {@linkplain RedisServer.Bound#openSlotsPort slots port}. No method may block.
    */
   public interface Divided extends Source {
     /** True if the node seems to be dead. */

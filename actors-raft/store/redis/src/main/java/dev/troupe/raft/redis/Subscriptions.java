@@ -9,6 +9,7 @@ import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.command.Invocation;
 import dev.troupe.raft.redis.feed.Census;
 import dev.troupe.raft.redis.feed.Topic;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -3,10 +3,11 @@ package dev.troupe.raft.redis;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
-import dev.troupe.raft.kv.Refusals;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.syntax.Refusals;
 import dev.troupe.raft.redis.CommandSpec.Immediate;
 import dev.troupe.raft.redis.CommandSpec.OnKeys;
+import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.List;
 import java.util.Set;
 

@@ -3,7 +3,7 @@ package dev.troupe.raft.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.CallFailure;
-import dev.troupe.raft.kv.FeedPage;
+import dev.troupe.raft.kv.events.FeedPage;
 import dev.troupe.testing.Await;
 import java.util.List;
 import java.util.Map;

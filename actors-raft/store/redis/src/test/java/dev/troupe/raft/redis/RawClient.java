@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A client that sends what it is told to, right or wrong, and shows replies as text. */
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
 
   private final Socket socket;
   private final InputStream in;
@@ -52,7 +52,7 @@ final class RawClient implements AutoCloseable {
     return send(all.toString());
   }
 
-  static String encode(String... words) {
+  public static String encode(String... words) {
     StringBuilder command = new StringBuilder("*" + words.length + "\r\n");
     for (String word : words) {
       command.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.raft.kv.KvCommand;
-import dev.troupe.raft.kv.OfSlots;
+import dev.troupe.raft.kv.keyspace.OfSlots;
 import dev.troupe.raft.redis.SlotMap.Node;
 import dev.troupe.raft.redis.SlotMap.Range;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.troupe.raft.kv.command;
 
-import dev.troupe.raft.kv.KvReader;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.KvReader;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Words;
@@ -68,7 +68,8 @@ public record Invocation(
             || command.writes() == ask.op().isQuery()
             || !Command.fits(command.arity(), words.size())
         ? null
-        : new Invocation(command, words, ask.has(RESP2), ask.wholeNumber(), ask.second(), revision6);
+        : new Invocation(
+            command, words, ask.has(RESP2), ask.wholeNumber(), ask.second(), revision6);
   }
 
   public byte[] encode() {

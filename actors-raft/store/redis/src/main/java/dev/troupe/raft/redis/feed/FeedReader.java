@@ -2,9 +2,9 @@ package dev.troupe.raft.redis.feed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.raft.kv.FeedEvent;
-import dev.troupe.raft.kv.FeedPage;
 import dev.troupe.raft.kv.ReplyWalk;
+import dev.troupe.raft.kv.events.FeedEvent;
+import dev.troupe.raft.kv.events.FeedPage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

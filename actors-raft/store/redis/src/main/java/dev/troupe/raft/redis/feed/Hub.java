@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.GroupClient;
-import dev.troupe.raft.kv.FeedEvent;
 import dev.troupe.raft.kv.command.Blocking;
+import dev.troupe.raft.kv.events.FeedEvent;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package dev.troupe.raft.redis.feed;
 
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.kv.Resp;
-import dev.troupe.raft.kv.SubscriberCounts;
+import dev.troupe.raft.kv.events.SubscriberCounts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,0 +1,14 @@
+package dev.troupe.raft.redis.resp;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** The bytes of a connection are not the Redis protocol; nothing after them can be understood. */
+@InternalApi
+public final class ProtocolException extends Exception {
+
+  private static final long serialVersionUID = 1L;
+
+  public ProtocolException(String message) {
+    super(message, null, false, false);
+  }
+}
