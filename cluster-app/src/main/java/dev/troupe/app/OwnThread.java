@@ -1,5 +1,6 @@
 package dev.troupe.app;
 
+import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -11,8 +12,15 @@ public final class OwnThread {
   private OwnThread() {}
 
   public static void execute(Runnable task) {
-    Thread thread = new Thread(task, "troupe-background");
-    thread.setDaemon(true);
-    thread.start();
+    daemons("troupe-background").newThread(task).start();
+  }
+
+  /** Makes threads that do not keep the JVM alive. */
+  public static ThreadFactory daemons(String name) {
+    return task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      return thread;
+    };
   }
 }

@@ -6,12 +6,8 @@ import dev.troupe.bench.aurora.Plan;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ./troupe bench aurora}. */
 @Command(
@@ -20,11 +16,9 @@ import picocli.CommandLine.Spec;
       "Measures the SQL database under pgbench, beside PostgreSQL with two standbys.",
       "It also counts bytes, slows a node, kills the writer, and times a repair."
     })
-final class AuroraCommand implements Callable<Integer> {
+final class AuroraCommand extends ReportingCommand {
   static final String NAME = "aurora";
 
-  @Spec private CommandSpec spec;
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--only",

@@ -29,7 +29,7 @@ final class Bounds {
    *
    * @throws ParameterException that names the option, if it is out of bounds
    */
-  static void within(CommandSpec spec, String option, int value, int least, int most) {
+  static void within(CommandSpec spec, String option, long value, long least, long most) {
     if (value < least || value > most) {
       throw new ParameterException(
           spec.commandLine(), option + " must be from " + least + " to " + most + ", not " + value);

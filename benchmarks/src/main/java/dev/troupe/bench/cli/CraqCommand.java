@@ -4,12 +4,8 @@ import dev.troupe.bench.craq.CraqBench;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ./troupe bench craq}. */
 @Command(
@@ -18,11 +14,9 @@ import picocli.CommandLine.Spec;
       "Measures the chains beside memcached and the Raft store.",
       "It also kills a node in each run, and times the pause of the writes."
     })
-final class CraqCommand implements Callable<Integer> {
+final class CraqCommand extends ReportingCommand {
   static final String NAME = "craq";
 
-  @Spec private CommandSpec spec;
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--clients",

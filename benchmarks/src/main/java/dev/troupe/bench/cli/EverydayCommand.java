@@ -9,13 +9,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code ./troupe bench everyday}. */
 @Command(
@@ -24,12 +20,10 @@ import picocli.CommandLine.Spec;
       "Measures what users wait for every day, beside an earlier commit.",
       "That is a start, idle nodes, a listing, small files, a first job, and a leader's kill."
     })
-final class EverydayCommand implements Callable<Integer> {
+final class EverydayCommand extends ReportingCommand {
 
   static final String NAME = "everyday";
 
-  @Spec private CommandSpec spec;
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--beside",

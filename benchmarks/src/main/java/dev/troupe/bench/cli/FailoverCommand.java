@@ -5,9 +5,7 @@ import dev.troupe.bench.failover.FailoverPlan;
 import dev.troupe.bench.failover.FailoverTimes;
 import dev.troupe.bench.plan.Timing;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A leader's death. */
@@ -18,14 +16,13 @@ import picocli.CommandLine.Option;
       "Clients write at each of three servers. The benchmark kills the leader by "
           + "SIGKILL, again and again."
     })
-final class FailoverCommand implements Callable<Integer> {
+final class FailoverCommand extends ReportingCommand {
 
   static final String NAME = "failover";
 
   private static final int MAX_KILLS = 1_000;
   private static final int MAX_SECONDS = 3_600;
 
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--kills",

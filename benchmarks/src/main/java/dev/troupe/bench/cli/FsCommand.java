@@ -13,13 +13,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Frangipani beside the local disk and SFTP. */
 @Command(
@@ -29,7 +24,7 @@ import picocli.CommandLine.Spec;
       "The loads are large and small files, two clients in one directory, and the phases "
           + "of the modified Andrew benchmark. SFTP gets a tenth of the megabytes and files."
     })
-final class FsCommand implements Callable<Integer> {
+final class FsCommand extends ReportingCommand {
 
   static final String NAME = "fs";
 
@@ -37,9 +32,7 @@ final class FsCommand implements Callable<Integer> {
   private static final int MOST_FILES = 100_000;
   private static final int MOST_MILLIS = 60_000;
 
-  @Spec private CommandSpec spec;
 
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--megabytes",
@@ -106,7 +99,7 @@ final class FsCommand implements Callable<Integer> {
     reporting.within("--warm-up-runs", warmUps, 0, Bounds.MAX_RUNS);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     if (carrier == Carrier.TCP) {
-      throw new ParameterException(spec.commandLine(), "--transport is artery or lane, not tcp");
+      throw mistake("--transport is artery or lane, not tcp");
     }
     FsPlan plan = new FsPlan(megabytes, files, Duration.ofMillis(millis), warmUps, runs);
     Path launcher = Launcher.path(spec);

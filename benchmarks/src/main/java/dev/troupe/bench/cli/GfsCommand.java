@@ -20,13 +20,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** GFS beside HDFS and plain files. */
 @Command(
@@ -36,7 +32,7 @@ import picocli.CommandLine.Spec;
       "The loads are large files, appended records and many small files. All systems sync what "
           + "they write. Maven fetches HDFS when it is first needed."
     })
-final class GfsCommand implements Callable<Integer> {
+final class GfsCommand extends ReportingCommand {
 
   static final String NAME = "gfs";
 
@@ -49,9 +45,7 @@ final class GfsCommand implements Callable<Integer> {
   private static final String SYSTEMS = "troupe,hdfs,plain";
   private static final String ALL_SYSTEMS = SYSTEMS + "," + TroupeGfs.PINNED;
 
-  @Spec private CommandSpec spec;
 
-  @Mixin private Reporting reporting;
   @Mixin private Profiling profiling;
   @Mixin private RoundTripOption roundTrip;
 
@@ -200,14 +194,13 @@ final class GfsCommand implements Callable<Integer> {
 
   private void check() {
     if (s3 && (isGiven("--works") || isGiven("--records") || isGiven("--appending"))) {
-      throw new ParameterException(
-          spec.commandLine(), "--s3 takes no --works, --records or --appending");
+      throw mistake("--s3 takes no --works, --records or --appending");
     }
     if (roundTrip.isGiven()) {
       works = new LinkedHashSet<>(works);
       if (works.removeAll(List.of(FileWork.LOCAL_READ, FileWork.LOCAL_RANDOM))
           && isGiven("--works")) {
-        throw new ParameterException(spec.commandLine(), "with --round-trip no read is local");
+        throw mistake("with --round-trip no read is local");
       }
     }
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
@@ -221,8 +214,7 @@ final class GfsCommand implements Callable<Integer> {
     String known = s3 ? String.join(",", S3System.NAMES) : ALL_SYSTEMS;
     for (String system : systems) {
       if (!List.of(known.split(",")).contains(system)) {
-        throw new ParameterException(
-            spec.commandLine(), "--systems takes " + known + ", not " + system);
+        throw mistake("--systems takes " + known + ", not " + system);
       }
     }
   }

@@ -1,6 +1,5 @@
 package dev.troupe.bench.cli;
 
-import dev.troupe.bench.drive.DiskProbe;
 import dev.troupe.bench.groups.Groups;
 import dev.troupe.bench.groups.GroupsBench;
 import dev.troupe.bench.groups.GroupsPlan;
@@ -17,11 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Many groups on the same nodes, beside one. */
 @Command(
@@ -31,13 +27,12 @@ import picocli.CommandLine.Spec;
       "Three nodes take commands of 256 bytes. The benchmark also measures the cost of "
           + "an idle group."
     })
-final class GroupsCommand implements Callable<Integer> {
+final class GroupsCommand extends ReportingCommand {
 
   static final String NAME = "groups";
 
   private static final int MAX_HEAP = 1 << 20;
 
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--groups",
@@ -101,22 +96,13 @@ final class GroupsCommand implements Callable<Integer> {
               + "delivered (default: ${DEFAULT-VALUE}).")
   private Timing timing;
 
-  @Option(
-      names = "--folder",
-      paramLabel = "FOLDER",
-      defaultValue = "${sys:troupe.bench.folder:-target/bench}",
-      description =
-          "Folder for the servers' data and the report; its disk affects the result "
-              + "(default: ${DEFAULT-VALUE}).")
-  private Path folder;
 
   @Override
   public Integer call() throws Exception {
     GroupsPlan plan = plan();
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
-    Machine machine = Machine.here(DiskProbe.medianSync(folder));
-    err.println(machine.describe());
+    Machine machine = reporting.machine();
     plan.systems().forEach(each -> err.println(each.name() + ": " + each.setup()));
     GroupsBench bench = new GroupsBench(plan, err::println);
     bench.run();
@@ -129,7 +115,7 @@ final class GroupsCommand implements Callable<Integer> {
 
   private Path report(GroupsPlan plan, Machine machine, GroupsBench bench) throws IOException {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    Path file = folder.resolve(Report.name(NAME, now) + ".json");
+    Path file = reporting.folder().resolve(Report.name(NAME, now) + ".json");
     new Report(NAME, machine, plan.figures(), plan.systems(), plan.loads(), bench.samples())
         .with("nodes", bench.nodes().figures())
         .writeTo(file, now);
@@ -151,6 +137,6 @@ final class GroupsCommand implements Callable<Integer> {
         Duration.ofSeconds(quiet),
         (long) heap << 20,
         timing,
-        folder.toAbsolutePath().resolve(Reporting.DATA));
+        reporting.data());
   }
 }

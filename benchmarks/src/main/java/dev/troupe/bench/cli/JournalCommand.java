@@ -6,13 +6,8 @@ import dev.troupe.bench.result.Transport.Carrier;
 import dev.troupe.bench.work.Stints;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code ./troupe bench journal}. */
 @Command(
@@ -21,11 +16,9 @@ import picocli.CommandLine.Spec;
       "Measures the replicated journal beside the local one.",
       "One persistent actor writes events, and then 64 do."
     })
-final class JournalCommand implements Callable<Integer> {
+final class JournalCommand extends ReportingCommand {
   static final String NAME = "journal";
 
-  @Spec private CommandSpec spec;
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--members",
@@ -69,7 +62,7 @@ final class JournalCommand implements Callable<Integer> {
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     reporting.within("--warm-up", warmUp, 0, Bounds.MAX_SECONDS);
     if (carrier == Carrier.TCP) {
-      throw new ParameterException(spec.commandLine(), "--transport is artery or lane, not tcp");
+      throw mistake("--transport is artery or lane, not tcp");
     }
     Transport transport = new Transport(carrier, false);
     reporting.begin(transport);

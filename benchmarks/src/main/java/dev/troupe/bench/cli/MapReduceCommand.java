@@ -19,13 +19,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** MapReduce beside Spark, Hadoop and one thread. */
 @Command(
@@ -34,7 +30,7 @@ import picocli.CommandLine.Spec;
       "Measures jobs on text and tables beside Spark, Hadoop, DuckDB and one thread.",
       "Maven fetches the peers when they are first needed."
     })
-final class MapReduceCommand implements Callable<Integer> {
+final class MapReduceCommand extends ReportingCommand {
 
   static final String NAME = "mapreduce";
 
@@ -44,9 +40,7 @@ final class MapReduceCommand implements Callable<Integer> {
   private static final int MOST_MEGABYTES = 10_000;
   private static final int MOST_NODES = 9;
 
-  @Spec private CommandSpec spec;
 
-  @Mixin private Reporting reporting;
   @Mixin private Profiling profiling;
   @Mixin private RoundTripOption roundTrip;
 
@@ -152,16 +146,14 @@ final class MapReduceCommand implements Callable<Integer> {
     reporting.within("--rows", rows, 1_000, 2_000_000_000);
     reporting.within("--line-items", lineItems, TpchTables.LEAST_LINE_ITEMS, 2_000_000_000);
     if (generated != null && Files.exists(generated)) {
-      throw new ParameterException(
-          spec.commandLine(), "--generate takes a new folder, but " + generated + " exists");
+      throw mistake("--generate takes a new folder, but " + generated + " exists");
     }
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     nodes.forEach(count -> reporting.within("--nodes", count, 1, MOST_NODES));
     Set<String> unknown = new LinkedHashSet<>(systems);
     unknown.removeAll(List.of(SYSTEMS.split(",")));
     if (!unknown.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(), "--systems takes " + SYSTEMS + ", not " + String.join(",", unknown));
+      throw mistake("--systems takes " + SYSTEMS + ", not " + String.join(",", unknown));
     }
   }
 

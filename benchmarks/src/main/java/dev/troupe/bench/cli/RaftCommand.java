@@ -1,6 +1,5 @@
 package dev.troupe.bench.cli;
 
-import dev.troupe.bench.drive.DiskProbe;
 import dev.troupe.bench.drive.RaftBench;
 import dev.troupe.bench.peer.Peer;
 import dev.troupe.bench.peer.Peers;
@@ -19,14 +18,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Replicated commands a second, and what each costs. */
 @Command(
@@ -36,13 +31,12 @@ import picocli.CommandLine.Spec;
       "One client sends commands of 256 bytes to three servers on loopback. A majority "
           + "syncs each command before its answer."
     })
-final class RaftCommand implements Callable<Integer> {
+final class RaftCommand extends ReportingCommand {
 
   static final String NAME = "raft";
 
   private static final int COMMAND_BYTES = 256;
 
-  @Spec private CommandSpec spec;
 
   @Mixin private Transports transports;
 
@@ -96,14 +90,6 @@ final class RaftCommand implements Callable<Integer> {
   @Option(names = "--reads", description = "Measure linearizable reads too.")
   private boolean reads;
 
-  @Option(
-      names = "--folder",
-      paramLabel = "FOLDER",
-      defaultValue = "${sys:troupe.bench.folder:-target/bench}",
-      description =
-          "Folder for the servers' data and the report; its disk affects the result "
-              + "(default: ${DEFAULT-VALUE}).")
-  private Path folder;
 
   @Override
   public Integer call() throws Exception {
@@ -113,17 +99,16 @@ final class RaftCommand implements Callable<Integer> {
     if (layout == Layout.IN_PROCESS) {
       System.setOut(System.err); // what the systems' libraries print is not for the table
     }
-    Machine machine = Machine.here(DiskProbe.medianSync(folder));
-    err.println(machine.describe());
+    Machine machine = reporting.machine();
     plan.peers().forEach(each -> err.println(describe(each)));
     Samples samples = new RaftBench(plan, err::println).run();
     out.println(new Table(samples, plan.peers(), "outstanding").of(plan.loads()));
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     String name = Report.name(NAME, now);
-    Path file = folder.resolve(name + ".json");
+    Path file = reporting.folder().resolve(name + ".json");
     new Report(NAME, machine, plan.figures(), plan.peers(), plan.loads(), samples)
         .writeTo(file, now);
-    Path drawing = folder.resolve(name + ".svg");
+    Path drawing = reporting.folder().resolve(name + ".svg");
     new Plot(machine, plan, samples).writeTo(drawing, now);
     err.println("all samples are in " + file + ", and drawn in " + drawing);
     return 0;
@@ -143,7 +128,7 @@ final class RaftCommand implements Callable<Integer> {
         Duration.ofSeconds(warmUp),
         Duration.ofSeconds(seconds),
         COMMAND_BYTES,
-        folder.toAbsolutePath().resolve(Reporting.DATA));
+        reporting.data());
   }
 
   private List<Peer> peers() {
@@ -162,9 +147,9 @@ final class RaftCommand implements Callable<Integer> {
         Peers.others().stream()
             .filter(other -> other.name().equals(peer))
             .findFirst()
-            .orElseThrow(() -> bad("--peer is not one of " + PeerNames.all() + ": " + peer));
+            .orElseThrow(() -> mistake("--peer is not one of " + PeerNames.all() + ": " + peer));
     return tls
-        ? plain.withTls().orElseThrow(() -> bad("--tls on: the adapter of " + peer + " has no TLS"))
+        ? plain.withTls().orElseThrow(() -> mistake("--tls on: the adapter of " + peer + " has no TLS"))
         : plain;
   }
 
@@ -174,11 +159,8 @@ final class RaftCommand implements Callable<Integer> {
       Stream<Load> queries = outstanding.stream().map(count -> new Load(false, count));
       return (reads ? Stream.concat(writes, queries) : writes).distinct().toList();
     } catch (IllegalArgumentException e) {
-      throw bad("--" + e.getMessage());
+      throw mistake("--" + e.getMessage());
     }
   }
 
-  private ParameterException bad(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
 }

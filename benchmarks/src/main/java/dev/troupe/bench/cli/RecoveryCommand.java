@@ -3,9 +3,7 @@ package dev.troupe.bench.cli;
 import dev.troupe.bench.recovery.RecoveryBench;
 import dev.troupe.bench.recovery.RecoveryPlan;
 import dev.troupe.bench.recovery.RecoveryStages;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The start of a member with a long log. */
@@ -15,7 +13,7 @@ import picocli.CommandLine.Option;
       "Measures a restart from a long log, and from a snapshot.",
       "The report has the time until the group serves, and the use of memory and disk."
     })
-final class RecoveryCommand implements Callable<Integer> {
+final class RecoveryCommand extends ReportingCommand {
 
   static final String NAME = "recovery";
 
@@ -23,7 +21,6 @@ final class RecoveryCommand implements Callable<Integer> {
   private static final int LEAST_HEAP = 128;
   private static final int MAX_HEAP = 64_000;
 
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--entries",

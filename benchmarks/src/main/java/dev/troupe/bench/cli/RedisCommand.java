@@ -1,6 +1,5 @@
 package dev.troupe.bench.cli;
 
-import dev.troupe.bench.drive.DiskProbe;
 import dev.troupe.bench.redis.MissingProgramException;
 import dev.troupe.bench.redis.Operation;
 import dev.troupe.bench.redis.RedisBench;
@@ -24,13 +23,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Our store's Redis port beside Redis. */
 @Command(
@@ -39,11 +35,10 @@ import picocli.CommandLine.Spec;
       "Measures strings and collections beside Redis.",
       "Three nodes take turns with one redis-server. Both sides sync each write. The load is redis-benchmark."
     })
-final class RedisCommand implements Callable<Integer> {
+final class RedisCommand extends ReportingCommand {
 
   static final String NAME = "redis";
 
-  @Spec private CommandSpec spec;
 
   @Mixin private Transports transports;
 
@@ -89,13 +84,6 @@ final class RedisCommand implements Callable<Integer> {
       description = "File for the samples (default: redis-TIME.json in --folder).")
   private Path json;
 
-  @Option(
-      names = "--folder",
-      paramLabel = "FOLDER",
-      defaultValue = "${sys:troupe.bench.folder:-target/bench}",
-      description =
-          "Folder for the servers' data; its disk affects the result (default: ${DEFAULT-VALUE}).")
-  private Path folder;
 
   @Override
   public Integer call() throws Exception {
@@ -128,22 +116,21 @@ final class RedisCommand implements Callable<Integer> {
         runs,
         Duration.ofSeconds(warmUp),
         Duration.ofSeconds(seconds),
-        folder.toAbsolutePath().resolve(Reporting.DATA));
+        reporting.data());
   }
 
   private int measure(RedisPlan plan, RedisBenchmark tool)
       throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
-    Machine machine = Machine.here(DiskProbe.medianSync(folder));
-    err.println(machine.describe());
+    Machine machine = reporting.machine();
     plan.stores()
         .forEach(each -> err.println(each.name() + " " + each.version() + ": " + each.setup()));
     Samples samples = new RedisBench(plan, tool, err::println).run();
     out.println(new Table(samples, plan.stores(), "load").of(plan.loads()));
     Shares.of(samples, plan.stores(), plan.loads()).ifPresent(table -> out.println("\n" + table));
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    Path file = json == null ? folder.resolve(Report.name(NAME, now) + ".json") : json;
+    Path file = json == null ? reporting.folder().resolve(Report.name(NAME, now) + ".json") : json;
     new Report(NAME, machine, plan.figures(), plan.stores(), plan.loads(), samples)
         .writeTo(file, now);
     err.println("all samples are in " + file);

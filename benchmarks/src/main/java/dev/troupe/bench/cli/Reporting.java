@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What the benchmarks have in common that compare nobody: where they write, and what they say. */
+/** What the benchmarks have in common: where they write, and what they say. */
 final class Reporting {
   /** Benchmarks empty this folder, so its name must be nobody else's. */
   static final String DATA = "troupe-bench-data";
@@ -36,9 +36,17 @@ final class Reporting {
 
   private Machine machine;
 
+  Path folder() {
+    return folder;
+  }
+
+  Path data() {
+    return folder.toAbsolutePath().resolve(DATA);
+  }
+
   /** Where nodes write; of this benchmark alone. */
   Path data(String benchmark) {
-    return folder.toAbsolutePath().resolve(DATA).resolve(benchmark);
+    return data().resolve(benchmark);
   }
 
   /** Where a benchmark keeps what it has fetched or compiled, from one call to the next. */
@@ -67,9 +75,15 @@ final class Reporting {
   }
 
   private void begin(Transport transport, String tls) throws IOException {
+    machine();
+    progress("transport between Troupe's nodes: " + transport.label() + ", " + tls);
+  }
+
+  /** Looks at the machine, and says what it is. */
+  Machine machine() throws IOException {
     machine = Machine.here(DiskProbe.medianSync(folder));
     progress(machine.describe());
-    progress("transport between Troupe's nodes: " + transport.label() + ", " + tls);
+    return machine;
   }
 
   /** A line on standard error. */
@@ -100,9 +114,6 @@ final class Reporting {
    * @throws ParameterException that names it, if it is out of its bounds
    */
   void within(String option, long value, long least, long most) {
-    if (value < least || value > most) {
-      throw new ParameterException(
-          spec.commandLine(), option + " must be from " + least + " to " + most + ", not " + value);
-    }
+    Bounds.within(spec, option, value, least, most);
   }
 }

@@ -4,9 +4,7 @@ import dev.troupe.bench.snapshot.SnapshotBench;
 import dev.troupe.bench.snapshot.SnapshotPlan;
 import dev.troupe.bench.snapshot.SnapshotTimes;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Snapshots of a large state. */
@@ -17,7 +15,7 @@ import picocli.CommandLine.Option;
       "Three members take snapshots while a client writes steadily. Then the leader "
           + "sends one to an emptied member."
     })
-final class SnapshotCommand implements Callable<Integer> {
+final class SnapshotCommand extends ReportingCommand {
 
   static final String NAME = "snapshot";
 
@@ -29,7 +27,6 @@ final class SnapshotCommand implements Callable<Integer> {
   private static final int LEAST_HEAP = 128;
   private static final int MOST_HEAP = 64_000;
 
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--state",

@@ -6,13 +6,9 @@ import dev.troupe.bench.redis.StallPlan;
 import dev.troupe.bench.redis.Stalls;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Snapshots of a large collection beside those of as many strings. */
 @Command(
@@ -21,16 +17,14 @@ import picocli.CommandLine.Spec;
       "Measures writes during snapshots of collections.",
       "Three nodes hold one large collection, or as many strings, while a client writes."
     })
-final class StallsCommand implements Callable<Integer> {
+final class StallsCommand extends ReportingCommand {
 
   static final String NAME = "stalls";
 
   private static final int MOST_ELEMENTS = 100_000_000;
   private static final int MOST_SNAPSHOTS = 100;
 
-  @Spec private CommandSpec spec;
 
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--types",

@@ -11,13 +11,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code ./troupe bench tx}. */
 @Command(
@@ -29,7 +24,7 @@ import picocli.CommandLine.Spec;
       "The parts tables and xa measure the library actors-2pc: its tables beside PostgreSQL, "
           + "and two databases beside Narayana."
     })
-final class TxCommand implements Callable<Integer> {
+final class TxCommand extends ReportingCommand {
   static final String NAME = "tx";
 
   enum Part {
@@ -38,8 +33,6 @@ final class TxCommand implements Callable<Integer> {
     XA
   }
 
-  @Spec private CommandSpec spec;
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--clients",
@@ -91,7 +84,7 @@ final class TxCommand implements Callable<Integer> {
     reporting.within("--seconds", seconds, 1, 600);
     reporting.within("--warm-up", warmUp, 0, 600);
     if (carrier == Carrier.TCP) {
-      throw new ParameterException(spec.commandLine(), "--transport is artery or lane, not tcp");
+      throw mistake("--transport is artery or lane, not tcp");
     }
     Map<String, Stints> all = new LinkedHashMap<>();
     List<String> tables = new ArrayList<>();

@@ -4,12 +4,8 @@ import dev.troupe.bench.vm.VmBench;
 import dev.troupe.bench.vm.VmFigures;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ./troupe bench vm}. */
 @Command(
@@ -18,11 +14,9 @@ import picocli.CommandLine.Spec;
       "Measures a guest with and without a backup, beside the native program.",
       "It also kills the primary's node, and times the pauses. Needs Go and wrk."
     })
-final class VmCommand implements Callable<Integer> {
+final class VmCommand extends ReportingCommand {
   static final String NAME = "vm";
 
-  @Spec private CommandSpec spec;
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--runs",

@@ -4,12 +4,8 @@ import dev.troupe.bench.zookeeper.ZooKeeperBench;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code ./troupe bench zookeeper}. */
 @Command(
@@ -18,11 +14,9 @@ import picocli.CommandLine.Spec;
       "Measures the ZooKeeper port beside Apache ZooKeeper.",
       "ZooKeeper's own client writes and reads on both, and their leaders are killed."
     })
-final class ZooKeeperCommand implements Callable<Integer> {
+final class ZooKeeperCommand extends ReportingCommand {
   static final String NAME = "zookeeper";
 
-  @Spec private CommandSpec spec;
-  @Mixin private Reporting reporting;
 
   @Option(
       names = "--runs",

@@ -3,6 +3,7 @@ package dev.troupe.app.cli;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.audit.AuditClient;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.LocalOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,14 +14,11 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The command that prints the cluster's audit log. */
 @Command(
@@ -35,11 +33,10 @@ import picocli.CommandLine.Spec;
       "or a moment such as 2027-01-04T09:30:00+01:00.",
       "The status is 3 if lines are missing, as those of a node that is down."
     })
-final class AuditCommand implements Callable<Integer> {
+final class AuditCommand extends BaseCommand {
   private static final Pattern AGE = Pattern.compile("(\\d{1,5})([smhd])");
   private static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 
-  @Spec private CommandSpec spec;
   @Mixin private LocalOptions options;
 
   @Option(names = "--since", paramLabel = "TIME", description = "Only lines from then on.")
@@ -58,13 +55,13 @@ final class AuditCommand implements Callable<Integer> {
                 until == null ? NEVER : time(until, now),
                 this::print);
     problems.forEach(
-        why -> spec.commandLine().getErr().println("troupe: lines are missing: " + why));
-    spec.commandLine().getErr().flush();
+        why -> err().println("troupe: lines are missing: " + why));
+    err().flush();
     return problems.isEmpty() ? ExitCode.OK : ExitCode.DEGRADED;
   }
 
   private void print(List<String> lines) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     lines.forEach(line -> out.append(line).append('\n'));
     if (out.checkError()) {
       throw new CommandFailure(ExitCode.FAILED, "standard output takes no more lines");

@@ -14,6 +14,7 @@ import dev.troupe.app.backup.Selection;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.StoreOptions;
 import dev.troupe.net.audit.Action;
 import dev.troupe.net.audit.AuditEvent;
@@ -32,15 +33,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code backup} and {@code restore}. */
@@ -68,8 +66,7 @@ final class BackupCommands {
   }
 
   /** What both have. */
-  abstract static class Base implements Callable<Integer> {
-    @Spec CommandSpec spec;
+  abstract static class Base extends BaseCommand {
     @Mixin StoreOptions options;
 
     @Parameters(paramLabel = "FILE", description = "The backup: a file of the store, or a folder.")
@@ -102,8 +99,7 @@ final class BackupCommands {
     public final Integer call() throws IOException {
       work();
       if (json) {
-        spec.commandLine().getOut().println(result.toPrettyString());
-        spec.commandLine().getOut().flush();
+        println(result.toPrettyString());
       }
       return result.has("failed") ? ExitCode.FAILED : ExitCode.OK;
     }
@@ -114,7 +110,7 @@ final class BackupCommands {
       details.put("file", file.toAbsolutePath().normalize().toString());
       details.put("only", only.stream().map(Service::role).toList());
       details.put(AuditEvent.OUTCOME, AuditEvent.BEGUN);
-      new AuditClient(options::localCluster).report(action, details, spec.commandLine().getErr());
+      new AuditClient(options::localCluster).report(action, details, err());
     }
 
     /** Tells of a failure after which the command goes on. */
@@ -124,7 +120,7 @@ final class BackupCommands {
     }
 
     Screen progress() {
-      return new Screen(spec.commandLine().getErr(), Progress.isTerminal(), Duration.ofSeconds(2));
+      return new Screen(err(), Progress.isTerminal(), Duration.ofSeconds(2));
     }
 
     /** The file behind any links; a pipe or a device can be neither replaced nor read twice. */
@@ -173,8 +169,7 @@ final class BackupCommands {
 
     void say(String format, Object... values) {
       if (!json) {
-        spec.commandLine().getOut().println(String.format(Locale.ROOT, format, values));
-        spec.commandLine().getOut().flush();
+        println(String.format(Locale.ROOT, format, values));
       }
     }
   }

@@ -10,6 +10,7 @@ import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeLauncher;
 import dev.troupe.app.ops.local.AddedRoles;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.ClusterOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,14 +19,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** Shows in two minutes what nodes are good for. */
 @Command(
@@ -38,13 +36,12 @@ import picocli.CommandLine.Spec;
           + "behind."
     },
     synopsisSubcommandLabel = "[vm]")
-final class DemoCommand implements Callable<Integer> {
+final class DemoCommand extends BaseCommand {
 
   private static final int MAX_INCREMENTS = 100_000_000;
   private static final int MAX_MEGABYTES = 100_000;
   private static final long MEGA = 1_000_000;
 
-  @Spec private CommandSpec spec;
 
   @Parameters(
       paramLabel = "FILES",
@@ -89,7 +86,7 @@ final class DemoCommand implements Callable<Integer> {
     if (megabytes < 1 || megabytes > MAX_MEGABYTES) {
       throw CommandFailure.usage("--megabytes must be 1 to " + MAX_MEGABYTES);
     }
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     DemoStage stage = new DemoStage(keep);
     LocalCluster cluster = stage.open(javaOptions.given().or(this::forFewProcessors));
     boolean terminal = System.console() != null;
@@ -108,7 +105,7 @@ final class DemoCommand implements Callable<Integer> {
         "The demo exits with 1 if the connection breaks, or an answer is missing or double."
       })
   int vm(@Mixin JavaOptions own) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     DemoStage stage = new DemoStage(keep);
     LocalCluster cluster =
         stage.open(own.given().or(javaOptions::given).or(this::forFewProcessors));

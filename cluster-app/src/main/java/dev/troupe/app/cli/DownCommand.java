@@ -10,6 +10,7 @@ import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.NodeStopper;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.ClusterOptions;
 import dev.troupe.app.options.LocalOptions;
 import dev.troupe.app.options.TimeLimit;
@@ -22,13 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Stops the nodes of a cluster on this machine. */
 @Command(
@@ -38,9 +36,8 @@ import picocli.CommandLine.Spec;
       "Starting and frozen nodes are stopped too. The command succeeds if no node runs, "
           + "and fails if a node cannot be stopped."
     })
-final class DownCommand implements Callable<Integer> {
+final class DownCommand extends BaseCommand {
 
-  @Spec private CommandSpec spec;
 
   @Mixin private final LocalOptions options;
 
@@ -63,7 +60,7 @@ final class DownCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     TimeLimit.check(timeoutSeconds, 0);
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     Optional<KnownCluster> cluster = options.find();
     if (cluster.isEmpty()) {
       return nothingToStop(out);
@@ -120,8 +117,7 @@ final class DownCommand implements Callable<Integer> {
               .formatted(stopped.running(), listening));
     }
     if (others.unanswered()) {
-      spec.commandLine()
-          .getErr()
+      err()
           .println(
               "no node answered: a node that this folder does not know may still run; stop it with `troupe down --config FILE`");
     }

@@ -2,6 +2,7 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.ClusterOptions;
 import dev.troupe.app.setup.ClusterFolders;
 import dev.troupe.app.setup.ClusterPlan;
@@ -13,14 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** Writes the folders of a secured cluster on several machines. */
 @Command(
@@ -32,10 +30,9 @@ import picocli.CommandLine.Spec;
     },
     synopsisSubcommandLabel = "[SUBCOMMAND]",
     footer = {"", "docs/operate/cluster.md describes the setup."})
-final class InitCommand implements Callable<Integer> {
+final class InitCommand extends BaseCommand {
   static final int DAYS = 820;
 
-  @Spec private CommandSpec spec;
 
   @Parameters(
       arity = "0..*",
@@ -102,8 +99,8 @@ final class InitCommand implements Callable<Integer> {
             basePort == null ? ClusterOptions.DEFAULT_BASE_PORT : basePort,
             data == null ? "" : data));
     voters.forEach(this::sayHowToStart);
-    say("Then, on any machine: troupe status --config " + admin());
-    say(
+    println("Then, on any machine: troupe status --config " + admin());
+    println(
         "Keep "
             + folders.authority()
             + " away from the nodes; `init add` and `init renew` need it.");
@@ -120,7 +117,7 @@ final class InitCommand implements Callable<Integer> {
     String name = folders.add(host, !noVote);
     sayHowToStart(name, host);
     if (!noVote) {
-      say(
+      println(
           "When it serves: troupe members add %s %s --config %s"
               .formatted(name, folders.plan().address(host), admin()));
     }
@@ -128,8 +125,8 @@ final class InitCommand implements Callable<Integer> {
 
   @Command(name = "renew", description = "Renews all certificates; the keys stay.")
   void renew() throws IOException, GeneralSecurityException {
-    existing().renew().forEach(holder -> say("Renewed " + top.resolve(holder)));
-    say("Copy each cert.pem and ca.pem over the old ones. Nodes use them within five minutes.");
+    existing().renew().forEach(holder -> println("Renewed " + top.resolve(holder)));
+    println("Copy each cert.pem and ca.pem over the old ones. Nodes use them within five minutes.");
   }
 
   private ClusterFolders existing() {
@@ -150,7 +147,7 @@ final class InitCommand implements Callable<Integer> {
   }
 
   private void sayHowToStart(String name, String host) {
-    say(howToStart(top.resolve(name), host));
+    println(howToStart(top.resolve(name), host));
   }
 
   static String howToStart(Path folder, String host) {
@@ -158,7 +155,4 @@ final class InitCommand implements Callable<Integer> {
         .formatted(folder, host, folder.getFileName());
   }
 
-  private void say(String line) {
-    spec.commandLine().getOut().println(line);
-  }
 }

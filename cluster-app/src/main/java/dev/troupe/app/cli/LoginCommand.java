@@ -7,6 +7,7 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.admin.AdminFile;
 import dev.troupe.app.ops.admin.LoginFile;
 import dev.troupe.app.ops.client.CommandUser;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.cluster.PrivateFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,13 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Keeps a user's login on this computer. */
 @Command(
@@ -29,11 +27,10 @@ import picocli.CommandLine.Spec;
       "Keeps the login that `users add --login` has written.",
       "Commands then use its cluster, with that user's rights, unless ./data has a cluster."
     })
-final class LoginCommand implements Callable<Integer> {
+final class LoginCommand extends BaseCommand {
   private static final List<String> FILES =
       List.of(LoginFile.USER, LoginFile.AUTHORITY, LoginFile.KEPT);
 
-  @Spec private CommandSpec spec;
 
   @Parameters(
       paramLabel = "FILE",
@@ -94,7 +91,7 @@ final class LoginCommand implements Callable<Integer> {
 
   private void show(KnownCluster cluster) {
     Path user = folder.resolve(LoginFile.USER);
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     out.printf(
         "logged in as %s at %s%nother clients need %s and the secret in %s%n",
         CommandUser.read("the login", user).split(":", 2)[0],

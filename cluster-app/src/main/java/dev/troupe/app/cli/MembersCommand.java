@@ -16,19 +16,15 @@ import dev.troupe.app.ops.MembersClient;
 import dev.troupe.app.ops.MembersTable;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.StatusClient;
-import dev.troupe.app.options.LocalOptions;
+import dev.troupe.app.options.ClusterCommand;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** Who is in the store's group; below it the commands that change that. */
 @Command(
@@ -45,18 +41,11 @@ import picocli.CommandLine.Spec;
       MembersCommands.Remove.class,
       MembersCommands.Transfer.class,
     })
-final class MembersCommand implements Callable<Integer> {
+final class MembersCommand extends ClusterCommand {
   private static final Duration USUAL_LIMIT = Duration.ofSeconds(30);
 
-  @Spec private CommandSpec spec;
 
-  @Mixin private LocalOptions options;
 
-  @Option(
-      names = "--json",
-      scope = ScopeType.INHERIT,
-      description = "Print one JSON object and nothing else.")
-  private boolean json;
 
   @Option(
       names = "--timeout",
@@ -92,7 +81,7 @@ final class MembersCommand implements Callable<Integer> {
       warnOfMaster(change.path("member").asText(), view);
     }
     if (group.has("warning")) {
-      spec.commandLine().getErr().println(group.path("warning").asText());
+      err().println(group.path("warning").asText());
     }
     print(group, view);
     return ExitCode.OK;
@@ -114,7 +103,7 @@ final class MembersCommand implements Callable<Integer> {
   /** The node checks the same once more; asking it step by step gives the progress. */
   int remove(String name, boolean force) throws Exception {
     Duration limit = limit();
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     if (force) {
       int status = change(MembersClient.remove(name).put("force", true));
       err.println(name + " is removed. Keep its folder until `troupe status` shows no lost data");
@@ -140,7 +129,7 @@ final class MembersCommand implements Callable<Integer> {
     KnownCluster cluster = options.require();
     new MembersRequest(cluster).send(MembersClient.keep(name), limit);
     HandStarted.remember(cluster, MembersClient.keep(name), new ClusterView(List.of()));
-    spec.commandLine().getErr().println(name + " stays in the cluster, and takes data again");
+    err().println(name + " stays in the cluster, and takes data again");
     return call();
   }
 
@@ -149,8 +138,7 @@ final class MembersCommand implements Callable<Integer> {
         .filter(NodeView::votes)
         .filter(node -> !node.services().has("masters")) // those move by themselves
         .anyMatch(node -> node.services().at("/gfs/master").asText().equals(name))) {
-      spec.commandLine()
-          .getErr()
+      err()
           .println(
               name
                   + " still has the master of GFS: without this node and its folder no file can be read");
@@ -158,7 +146,7 @@ final class MembersCommand implements Callable<Integer> {
   }
 
   private void print(JsonNode group, ClusterView view) throws Exception {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     Optional<String> leader =
         group(best(view.nodes())).map(latest -> latest.path("leader").textValue());
     Majority majority = Majority.of(group, view.away(ClusterView.STORE));

@@ -2,13 +2,10 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodeProcess;
-import java.io.PrintWriter;
+import dev.troupe.app.options.BaseCommand;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs one node in this very process. */
 @Command(
@@ -23,9 +20,8 @@ import picocli.CommandLine.Spec;
       "docs/operate/cluster.md describes the setup.",
       "troupe-template.conf explains each key, with its unit and default."
     })
-final class NodeCommand implements Callable<Integer> {
+final class NodeCommand extends BaseCommand {
 
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--config",
@@ -36,13 +32,8 @@ final class NodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    NodeProcess.run(config, AllServices::start, this::say);
+    NodeProcess.run(config, AllServices::start, this::println);
     return 0;
   }
 
-  private void say(String line) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(line);
-    out.flush();
-  }
 }

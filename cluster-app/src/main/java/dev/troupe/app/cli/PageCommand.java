@@ -8,14 +8,12 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.admin.AdminTunnel;
 import dev.troupe.app.ops.admin.LoginFile;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.LocalOptions;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows a cluster's page on this machine. */
 @Command(
@@ -24,8 +22,7 @@ import picocli.CommandLine.Spec;
       "Prints the address of the cluster's page.",
       "With a login or an administrator's folder, the command forwards a port of this machine's loopback to a node, until Ctrl-C."
     })
-final class PageCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class PageCommand extends BaseCommand {
   @Mixin private LocalOptions options;
 
   @Option(
@@ -41,7 +38,7 @@ final class PageCommand implements Callable<Integer> {
     }
     KnownCluster cluster = options.require();
     if (cluster.remote().isEmpty()) {
-      say(
+      println(
           new StatusClient()
               .ask(cluster.places()).stream()
                   .filter(NodeView::reachable)
@@ -56,11 +53,10 @@ final class PageCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     try (AdminTunnel tunnel =
-        new AdminTunnel(cluster.places(), port, spec.commandLine().getErr()::println)) {
-      say("http://" + Place.LOOPBACK + ":" + tunnel.port() + "/");
+        new AdminTunnel(cluster.places(), port, err()::println)) {
+      println("http://" + Place.LOOPBACK + ":" + tunnel.port() + "/");
       if (cluster.remote().orElseThrow().isLogin()) {
-        spec.commandLine()
-            .getErr()
+        err()
             .println(
                 "the browser asks for the NAME:SECRET in "
                     + cluster.data().resolve(LoginFile.USER));
@@ -70,8 +66,4 @@ final class PageCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private void say(String address) {
-    spec.commandLine().getOut().println(address);
-    spec.commandLine().getOut().flush();
-  }
 }

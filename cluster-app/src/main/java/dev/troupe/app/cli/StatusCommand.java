@@ -5,16 +5,14 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Problems;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.StatusTable;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.ClusterOptions;
 import dev.troupe.app.options.LocalOptions;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows how the nodes of a cluster and their members of groups stand. */
 @Command(
@@ -23,9 +21,8 @@ import picocli.CommandLine.Spec;
       "Shows the state of all nodes, groups and services.",
       "Each member has a row with its role, leader, term, commit, applied and lag."
     })
-final class StatusCommand implements Callable<Integer> {
+final class StatusCommand extends BaseCommand {
 
-  @Spec private CommandSpec spec;
 
   @Mixin private final LocalOptions options;
 
@@ -47,11 +44,11 @@ final class StatusCommand implements Callable<Integer> {
             .findOrGuess()
             .map(cluster -> new ClusterView(new StatusClient().ask(cluster)))
             .orElseGet(() -> new ClusterView(List.of()));
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (json) {
       out.println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(view.json()));
     } else if (view.nodes().isEmpty()) {
-      spec.commandLine().getErr().println(options.cluster().nothingFound());
+      err().println(options.cluster().nothingFound());
     } else {
       out.print(StatusTable.of(view));
       Problems.of(view).forEach(problem -> out.print("\n" + problem + "\n"));

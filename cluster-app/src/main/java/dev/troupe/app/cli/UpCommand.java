@@ -22,6 +22,7 @@ import dev.troupe.app.ops.Processes;
 import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.app.ops.StatusTable;
 import dev.troupe.app.ops.local.AddedRoles;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.ClusterOptions;
 import dev.troupe.app.options.TimeLimit;
 import dev.troupe.app.spec.ServiceSpecs;
@@ -40,12 +41,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Starts the nodes of a cluster on this machine. */
 @Command(
@@ -55,7 +53,7 @@ import picocli.CommandLine.Spec;
       "Each node is a JVM on loopback. If some nodes already run, the command starts "
           + "the missing ones. Another --base-port moves a stopped cluster."
     })
-final class UpCommand implements Callable<Integer> {
+final class UpCommand extends BaseCommand {
 
   private static final int DEFAULT_NODES = 3;
   private static final Duration STOP_LIMIT = Duration.ofSeconds(12);
@@ -63,7 +61,6 @@ final class UpCommand implements Callable<Integer> {
   /** What a node ends with that was told to: in good order, or by SIGTERM (128 + 15). */
   private static final Set<Integer> TOLD = Set.of(ExitCode.OK, 143);
 
-  @Spec private CommandSpec spec;
 
   @Mixin private ClusterOptions options;
 
@@ -157,7 +154,7 @@ final class UpCommand implements Callable<Integer> {
       if (groups != null) {
         cluster.awaitReady(started, limit);
         ShardsCommand.grow(
-            new ShardsClient(cluster.file().voters(), limit), groups, spec.commandLine().getErr());
+            new ShardsClient(cluster.file().voters(), limit), groups, err());
       }
       report(cluster.awaitReady(started, limit), started);
     }
@@ -179,7 +176,7 @@ final class UpCommand implements Callable<Integer> {
     List<ProcessHandle> running =
         file.ownPlaces().stream().map(LocalCluster::process).flatMap(Optional::stream).toList();
     if (!running.isEmpty()) {
-      PrintWriter err = spec.commandLine().getErr();
+      PrintWriter err = err();
       err.println("restarting the running nodes to add " + String.join(", ", with));
       err.flush();
       Processes.stop(running, STOP_LIMIT);
@@ -188,7 +185,7 @@ final class UpCommand implements Callable<Integer> {
   }
 
   private void takeOver(ClusterFile before, ClusterFile now) throws IOException {
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     if (before.basePort() != now.basePort()) {
       NodeFolders.prepareMove(before, now.basePort());
       err.printf(
@@ -201,7 +198,7 @@ final class UpCommand implements Callable<Integer> {
   }
 
   private void sayWhoIsLeftOut(ClusterFile file) {
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     for (Place place : file.later().added()) {
       if (!Files.isReadable(place.configFile())) {
         err.printf(
@@ -280,7 +277,7 @@ final class UpCommand implements Callable<Integer> {
   }
 
   private void report(ClusterView view, Map<Place, Process> started) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     for (Place place : view.nodes().stream().map(node -> node.place()).toList()) {
       out.printf(
           Locale.ROOT,
@@ -321,7 +318,7 @@ final class UpCommand implements Callable<Integer> {
 
   /** Until Ctrl-C, or until all the nodes have ended: well, if each was told to. */
   private int stay(Map<Place, Process> started) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     out.println("\nCtrl-C stops them.");
     out.flush();
     started.forEach(

@@ -73,13 +73,7 @@ public record GuestDemo(LocalCluster cluster, Screen screen) {
   private JsonNode takeOver(JsonNode before, GuestClient guests, CounterClient client) {
     Place victim = place(before.path("primary").asText());
     ProcessHandle process =
-        LocalCluster.process(victim)
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.FAILED,
-                        victim.name()
-                            + " has ended before the demo could kill it; run the demo again"));
+        NodeKill.process(victim);
     long count = client.awaitMore(ANSWERS_BETWEEN);
     client.takeLongestWait();
     process.destroyForcibly();

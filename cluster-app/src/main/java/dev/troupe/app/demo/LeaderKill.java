@@ -35,13 +35,7 @@ final class LeaderKill {
   void run() {
     Place victim = awaitLeader("").place();
     ProcessHandle process =
-        LocalCluster.process(victim)
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.FAILED,
-                        victim.name()
-                            + " has ended before the demo could kill it; run the demo again"));
+        NodeKill.process(victim);
     tally.listenAnew();
     long killed = System.nanoTime();
     process.destroyForcibly();

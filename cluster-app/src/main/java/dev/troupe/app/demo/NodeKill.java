@@ -74,13 +74,7 @@ final class NodeKill {
    */
   private void run(Place victim, String when) {
     ProcessHandle process =
-        LocalCluster.process(victim)
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.FAILED,
-                        victim.name()
-                            + " has ended before the demo could kill it; run the demo again"));
+        process(victim);
     long killed = System.nanoTime();
     process.destroyForcibly();
     screen.line("  SIGKILL to %s (pid %s), %s".formatted(victim.name(), process.pid(), when));
@@ -114,5 +108,15 @@ final class NodeKill {
     return cluster.view().nodes().stream()
         .filter(node -> node.place().equals(victim))
         .anyMatch(NodeView::ready);
+  }
+
+  static ProcessHandle process(Place victim) {
+    return LocalCluster.process(victim)
+            .orElseThrow(
+                () ->
+                    new CommandFailure(
+                        ExitCode.FAILED,
+                        victim.name()
+                            + " has ended before the demo could kill it; run the demo again"));
   }
 }

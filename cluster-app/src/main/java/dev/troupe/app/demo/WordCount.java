@@ -2,6 +2,7 @@ package dev.troupe.app.demo;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.Screen;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.ops.ClusterView;
@@ -49,7 +50,7 @@ final class WordCount {
 
   /** Returns when all is counted and the killed node is back. */
   void run() {
-    ExecutorService threads = Executors.newCachedThreadPool(WordCount::daemon);
+    ExecutorService threads = Executors.newCachedThreadPool(OwnThread.daemons("demo"));
     List<CompletableFuture<Void>> work = new ArrayList<>();
     try {
       for (int i = 0; i < CLIENTS; i++) {
@@ -67,11 +68,6 @@ final class WordCount {
     }
   }
 
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "demo");
-    thread.setDaemon(true);
-    return thread;
-  }
 
   long total() {
     return (long) text.words().size() * rounds;

@@ -6,6 +6,8 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.TextTable;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.options.BaseCommand;
+import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.LocalOptions;
 import dev.troupe.app.options.SourcesAndTarget;
 import java.io.IOException;
@@ -13,24 +15,20 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** Each command below {@code gfs} and {@code fs} connects, works, disconnects and prints. */
 @InternalApi
-public abstract class FileCommand implements Callable<Integer> {
+public abstract class FileCommand extends BaseCommand {
   /** {@code gfs} or {@code fs}. */
-  public abstract static class Group implements Runnable {
-    @Spec private CommandSpec spec;
+  public abstract static class Group extends CommandGroup {
     @Mixin public final LocalOptions cluster = new LocalOptions();
 
     @Option(
@@ -60,14 +58,8 @@ public abstract class FileCommand implements Callable<Integer> {
       }
     }
 
-    @Override
-    public void run() {
-      throw new ParameterException(
-          spec.commandLine(), "Missing command after `" + spec.name() + "`.");
-    }
   }
 
-  @Spec CommandSpec spec;
 
   /** {@code --json} prints this when the changes are durable. */
   public final ObjectNode result = Json.MAPPER.createObjectNode();
@@ -158,9 +150,6 @@ public abstract class FileCommand implements Callable<Integer> {
     }
   }
 
-  public PrintWriter err() {
-    return spec.commandLine().getErr();
-  }
 
   public void summarize(Progress progress) {
     result

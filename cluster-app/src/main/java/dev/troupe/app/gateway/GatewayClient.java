@@ -3,6 +3,7 @@ package dev.troupe.app.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Waits;
@@ -77,8 +78,8 @@ public final class GatewayClient {
   private final List<Place> nodes;
   private final String role;
   private final ExecutorService turns =
-      Executors.newFixedThreadPool(AT_ONCE, GatewayClient::daemon);
-  private final ExecutorService threads = Executors.newCachedThreadPool(GatewayClient::daemon);
+      Executors.newFixedThreadPool(AT_ONCE, OwnThread.daemons("troupe-call"));
+  private final ExecutorService threads = Executors.newCachedThreadPool(OwnThread.daemons("troupe-call"));
 
   /** The last that has answered. */
   private volatile Place current;
@@ -89,11 +90,6 @@ public final class GatewayClient {
     this.current = nodes.get(0);
   }
 
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "troupe-call");
-    thread.setDaemon(true);
-    return thread;
-  }
 
   /** For a call that does no harm when it runs twice. */
   public CompletionStage<Reply> call(String name, Object... arguments) {

@@ -1,6 +1,7 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.ops.client.NodeRoutes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,11 +37,7 @@ public final class StatusClient {
   @InternalApi
   public static final ExecutorService ASKING =
       Executors.newCachedThreadPool(
-          question -> {
-            Thread thread = new Thread(question, "troupe-status");
-            thread.setDaemon(true);
-            return thread;
-          });
+          OwnThread.daemons("troupe-status"));
 
   /**
    * The whole cluster: its nodes on this machine first, then the others that those name, which one

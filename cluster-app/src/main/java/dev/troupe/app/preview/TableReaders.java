@@ -1,5 +1,6 @@
 package dev.troupe.app.preview;
 
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.preview.ReaderProtocol.Answer;
 import dev.troupe.app.preview.ReaderProtocol.Kind;
 import dev.troupe.app.preview.ReaderProtocol.Order;
@@ -62,11 +63,7 @@ final class TableReaders implements AutoCloseable {
           1,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MOST_WAITING),
-          work -> {
-            Thread thread = new Thread(work, "troupe-table-reader");
-            thread.setDaemon(true);
-            return thread;
-          });
+          OwnThread.daemons("troupe-table-reader"));
 
   /** The limit includes the wait for a turn. */
   TableReaders(Duration limit) {

@@ -1,5 +1,6 @@
 package dev.troupe.app.socket;
 
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -62,7 +63,7 @@ public final class NodeSocket implements AutoCloseable {
     Stream.of(api.getMethods()).forEach(method -> methods.put(method.toString(), method));
     threads =
         new ThreadPoolExecutor(
-            0, 1 + connections, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), NodeSocket::daemon);
+            0, 1 + connections, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), OwnThread.daemons("troupe-command-socket"));
   }
 
   /**
@@ -130,11 +131,6 @@ public final class NodeSocket implements AutoCloseable {
     threads.execute(() -> accept(server));
   }
 
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "troupe-command-socket");
-    thread.setDaemon(true);
-    return thread;
-  }
 
   private void accept(ServerSocketChannel server) {
     try (server) {

@@ -67,7 +67,7 @@ final class ChangeCommands {
         throws IOException, InterruptedException {
       List<String> paths =
           Stream.concat(change.inputs().stream(), Stream.of(table.path())).toList();
-      PrintWriter err = spec.commandLine().getErr();
+      PrintWriter err = err();
       Thread command = Thread.currentThread();
       CompletableFuture<Boolean> ended = new CompletableFuture<>();
       Runtime.getRuntime()

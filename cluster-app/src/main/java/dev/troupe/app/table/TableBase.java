@@ -10,6 +10,7 @@ import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobRefusedException;
@@ -19,15 +20,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** What all commands of {@code troupe table} do: connect, and print either sentences or JSON. */
-abstract class TableBase implements Callable<Integer> {
-  @Spec CommandSpec spec;
+abstract class TableBase extends BaseCommand {
   @ParentCommand private TableCommand parent;
 
   @Option(names = "--json", description = "Print one JSON object and nothing else.")
@@ -44,15 +41,14 @@ abstract class TableBase implements Callable<Integer> {
       JobClient client = near == null ? JobClient.of(far) : near;
       work(client, new Tables(new JobStart(client).files()));
       if (json) {
-        spec.commandLine()
-            .getOut()
+        out()
             .println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(result));
       }
       return ExitCode.OK;
     } catch (GfsException | JobRefusedException | JobFilesException | InvalidJobException e) {
       throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
     } finally {
-      spec.commandLine().getOut().flush();
+      out().flush();
     }
   }
 
@@ -60,7 +56,7 @@ abstract class TableBase implements Callable<Integer> {
 
   final void say(String line) {
     if (!json) {
-      spec.commandLine().getOut().println(line);
+      out().println(line);
     }
   }
 

@@ -1,13 +1,11 @@
 package dev.troupe.app.table;
 
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.LocalOptions;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code troupe table}. */
 @Command(
@@ -24,16 +22,11 @@ import picocli.CommandLine.Spec;
       VersionCommands.Vacuum.class,
     })
 @InternalApi
-public final class TableCommand implements Runnable {
-  @Spec private CommandSpec spec;
+public final class TableCommand extends CommandGroup {
   @Mixin private final LocalOptions cluster = new LocalOptions();
 
   KnownCluster cluster() {
     return cluster.require();
   }
 
-  @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "Missing command after `table`.");
-  }
 }

@@ -68,7 +68,4 @@ final class GuestJson {
     return guest.state().name().toLowerCase(Locale.ROOT);
   }
 
-  static boolean hasEnded(GuestStatus guest) {
-    return guest.state() == GuestStatus.State.EXITED || guest.state() == GuestStatus.State.FAILED;
-  }
 }

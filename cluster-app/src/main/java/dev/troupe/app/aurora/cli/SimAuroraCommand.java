@@ -1,12 +1,8 @@
 package dev.troupe.app.aurora.cli;
 
-import dev.troupe.app.options.SimOptions;
+import dev.troupe.app.options.SimulationCommand;
 import dev.troupe.aurora.volume.AuroraSimulation;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Simulated runs of Aurora's volume. */
 @Command(
@@ -15,18 +11,11 @@ import picocli.CommandLine.Spec;
       "Simulates Aurora's volume, and checks serializability.",
       "Writers, segments, the manager and whole zones fail. Exits with 0 only if every seed passes."
     })
-final class SimAuroraCommand implements Callable<Integer> {
+final class SimAuroraCommand extends SimulationCommand {
 
-  @Spec private CommandSpec spec;
-  @Mixin private SimOptions seeds;
 
   @Override
   public Integer call() throws Exception {
-    return seeds.play(
-        "./troupe sim aurora",
-        "Transactions on six copies; each seed %s virtual seconds with faults, and as long without as it takes."
-            .formatted(AuroraSimulation.FAULTS.toSeconds()),
-        AuroraSimulation::new,
-        spec.commandLine().getOut());
+    return play("./troupe sim aurora", "Transactions on six copies", AuroraSimulation.FAULTS, AuroraSimulation::new);
   }
 }

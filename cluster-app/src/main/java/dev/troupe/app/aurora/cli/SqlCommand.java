@@ -12,10 +12,9 @@ import dev.troupe.app.aurora.SqlText;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.TextFiles;
-import dev.troupe.app.options.LocalOptions;
+import dev.troupe.app.options.ClusterCommand;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -25,15 +24,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** Aurora's database. */
 @Command(
@@ -44,9 +38,7 @@ import picocli.CommandLine.Spec;
           + "the command. Without STATEMENTS or --file it reads standard input."
     },
     synopsisSubcommandLabel = "[SUBCOMMAND]")
-final class SqlCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-  @Mixin private LocalOptions options;
+final class SqlCommand extends ClusterCommand {
 
   @Parameters(paramLabel = "STATEMENTS", arity = "0..1", description = "Separated by semicolons.")
   private String statements;
@@ -60,11 +52,6 @@ final class SqlCommand implements Callable<Integer> {
   @Option(names = "--replica", description = "Read at a replica, which may lag behind the writer.")
   private boolean replica;
 
-  @Option(
-      names = "--json",
-      scope = ScopeType.INHERIT,
-      description = "Print one JSON object and nothing else.")
-  private boolean json;
 
   @Override
   public Integer call() throws IOException {
@@ -75,7 +62,7 @@ final class SqlCommand implements Callable<Integer> {
       return print(answer, "");
     }
     Screen screen = screen();
-    SqlText results = new SqlText(spec.commandLine().getOut(), screen);
+    SqlText results = new SqlText(out(), screen);
     try {
       client().stream(text, replica, results::print);
     } finally {
@@ -209,13 +196,7 @@ final class SqlCommand implements Callable<Integer> {
   }
 
   private Screen screen() {
-    return new Screen(spec.commandLine().getErr(), Progress.isTerminal(), Duration.ofSeconds(2));
+    return new Screen(err(), Progress.isTerminal(), Duration.ofSeconds(2));
   }
 
-  private int print(JsonNode object, String text) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(json ? object + "\n" : text);
-    out.flush();
-    return ExitCode.OK;
-  }
 }

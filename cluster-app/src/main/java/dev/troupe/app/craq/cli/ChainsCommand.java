@@ -5,19 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.craq.ChainsClient;
-import dev.troupe.app.options.LocalOptions;
+import dev.troupe.app.options.ClusterCommand;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.util.Locale;
 import java.util.StringJoiner;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** The chains of the role {@code craq}; below it the commands that move them. */
 @Command(
@@ -27,17 +21,10 @@ import picocli.CommandLine.Spec;
       "Each has its members from head to tail, its epoch, and the most writes that a member lags."
     },
     synopsisSubcommandLabel = "[SUBCOMMAND]")
-final class ChainsCommand implements Callable<Integer> {
+final class ChainsCommand extends ClusterCommand {
   private static final String ROW = "%5s %5s %5s %10s %13s  %s%n";
 
-  @Spec private CommandSpec spec;
-  @Mixin private LocalOptions options;
 
-  @Option(
-      names = "--json",
-      scope = ScopeType.INHERIT,
-      description = "Print one JSON object and nothing else.")
-  private boolean json;
 
   @Override
   public Integer call() {
@@ -66,7 +53,7 @@ final class ChainsCommand implements Callable<Integer> {
 
   private int show(String change) {
     JsonNode status = ChainsClient.ask(options.require().places(), change);
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (json) {
       out.println(status);
     } else {

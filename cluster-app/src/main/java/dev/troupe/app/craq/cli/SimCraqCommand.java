@@ -1,17 +1,13 @@
 package dev.troupe.app.craq.cli;
 
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.options.SimOptions;
+import dev.troupe.app.options.SimulationCommand;
 import dev.troupe.craq.CraqSimulation;
 import dev.troupe.craq.ReadScaling;
 import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Simulated runs of chain replication. */
 @Command(
@@ -21,9 +17,7 @@ import picocli.CommandLine.Spec;
       "Members and the manager crash, pause and lose links and disks while chains move. "
           + "Exits with 0 only if every seed passes."
     })
-final class SimCraqCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-  @Mixin private SimOptions seeds;
+final class SimCraqCommand extends SimulationCommand {
 
   @Option(
       names = "--read-scaling",
@@ -32,17 +26,12 @@ final class SimCraqCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (readScaling) {
       printReadScaling(out);
       return ExitCode.OK;
     }
-    return seeds.play(
-        "./troupe sim craq",
-        "Four chains on five nodes; each seed %s virtual seconds with faults, and as long without as it takes."
-            .formatted(CraqSimulation.FAULTS.toSeconds()),
-        CraqSimulation::new,
-        out);
+    return play("./troupe sim craq", "Four chains on five nodes", CraqSimulation.FAULTS, CraqSimulation::new);
   }
 
   private static void printReadScaling(PrintWriter out) {

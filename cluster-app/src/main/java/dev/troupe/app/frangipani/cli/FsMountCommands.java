@@ -9,6 +9,7 @@ import dev.troupe.app.frangipani.MountLosses;
 import dev.troupe.app.frangipani.MountLosses.Mark;
 import dev.troupe.app.frangipani.MountProcess;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.mount.FuseMount;
 import dev.troupe.frangipani.mount.MountPoint;
@@ -21,20 +22,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Commands that make Frangipani a local folder. */
 final class FsMountCommands {
   private FsMountCommands() {}
 
-  abstract static class Base implements Callable<Integer> {
-    @Spec CommandSpec spec;
+  abstract static class Base extends BaseCommand {
     @ParentCommand FsCommand fs;
 
     @Parameters(paramLabel = "FOLDER", description = "The local folder.")
@@ -72,10 +69,7 @@ final class FsMountCommands {
     }
 
     void say(String line) {
-      spec.commandLine()
-          .getOut()
-          .println(fs.json ? TextTable.encodable(result.toPrettyString()) : line);
-      spec.commandLine().getOut().flush();
+      println(fs.json ? TextTable.encodable(result.toPrettyString()) : line);
     }
   }
 
@@ -191,8 +185,8 @@ final class FsMountCommands {
 
     private int tell(List<MountLosses.Entry> entries, String outcome) throws IOException {
       String text = "changes were lost; " + outcome + show(entries);
-      spec.commandLine().getErr().println("troupe: " + text);
-      spec.commandLine().getErr().flush();
+      err().println("troupe: " + text);
+      err().flush();
       if (fs.json) {
         result.put("written", false);
         say(text);

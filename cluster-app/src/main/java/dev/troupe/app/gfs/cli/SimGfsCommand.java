@@ -1,22 +1,15 @@
 package dev.troupe.app.gfs.cli;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
-import dev.troupe.app.options.SimOptions;
+import dev.troupe.app.options.SimulationCommand;
 import dev.troupe.gfs.GfsSimulation;
 import dev.troupe.gfs.LargeCluster;
 import dev.troupe.gfs.ObjectSimulation;
 import dev.troupe.gfs.QuotaSimulation;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Simulated runs of the file system. */
 @Command(
@@ -27,14 +20,12 @@ import picocli.CommandLine.Spec;
           + "client must be served, every chunk must regain its replicas, and all "
           + "acknowledged data must be readable. Exits with 0 only if every seed passes."
     })
-final class SimGfsCommand implements Callable<Integer> {
+final class SimGfsCommand extends SimulationCommand {
 
   private static final List<Integer> SERVERS_OF_FIGURES = List.of(10, 30, 100, 300, 1_000);
   private static final int CHUNKS_FOR_EACH_SERVER = 500;
 
-  @Spec private CommandSpec spec;
 
-  @Mixin private SimOptions seeds;
 
   @Option(
       names = "--nodes",
@@ -66,28 +57,17 @@ final class SimGfsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    PrintWriter out = spec.commandLine().getOut();
     if (!large && !figures) {
-      return quotas ? runQuotas(out) : objects ? runObjects(out) : runSeeds(out);
+      return quotas ? runQuotas() : objects ? runObjects() : runSeeds();
     }
     int options = spec.commandLine().getParseResult().matchedOptions().size();
     if (options > (large && nodes != null ? 2 : 1)) {
       throw CommandFailure.usage("--large takes only --nodes, and --figures no other option");
     }
-    try {
-      if (large) {
-        runLarge(out);
-      } else {
-        runFigures(out);
-      }
-      return ExitCode.OK;
-    } catch (AssertionError finding) {
-      out.println("FOUND: " + finding.getMessage());
-      return ExitCode.FAILED;
-    }
+    return playOnce(large ? this::runLarge : this::runFigures);
   }
 
-  private int runSeeds(PrintWriter out) throws Exception {
+  private int runSeeds() throws Exception {
     int servers = nodes == null ? GfsSimulation.SERVERS : nodes;
     int users;
     try {
@@ -95,79 +75,56 @@ final class SimGfsCommand implements Callable<Integer> {
     } catch (IllegalArgumentException outOfBounds) {
       throw CommandFailure.usage("--nodes " + outOfBounds.getMessage());
     }
-    return seeds.play(
-        "./troupe sim gfs" + (nodes == null ? "" : " --nodes " + nodes),
-        "GFS with a master, %s chunkservers and %s users; each seed %s virtual seconds with faults, and as long without as it takes."
-            .formatted(servers, users, GfsSimulation.FAULTS.toSeconds()),
-        replay -> new GfsSimulation(replay).withNodes(servers),
-        out);
+    return play("./troupe sim gfs" + (nodes == null ? "" : " --nodes " + nodes), "GFS with a master, %s chunkservers and %s users".formatted(servers, users), GfsSimulation.FAULTS, replay -> new GfsSimulation(replay).withNodes(servers));
   }
 
-  private int runObjects(PrintWriter out) throws Exception {
+  private int runObjects() throws Exception {
     if (nodes != null) {
       throw CommandFailure.usage("--objects takes no --nodes");
     }
-    return seeds.play(
-        "./troupe sim gfs --objects",
-        "Objects on GFS; each seed %s virtual seconds with faults, and as long without as it takes."
-            .formatted(ObjectSimulation.FAULTS.toSeconds()),
-        ObjectSimulation::new,
-        out);
+    return play("./troupe sim gfs --objects", "Objects on GFS", ObjectSimulation.FAULTS, ObjectSimulation::new);
   }
 
-  private int runQuotas(PrintWriter out) throws Exception {
+  private int runQuotas() throws Exception {
     if (nodes != null || objects) {
       throw CommandFailure.usage("--quotas takes neither --nodes nor --objects");
     }
-    return seeds.play(
-        "./troupe sim gfs --quotas",
-        "Quotas of GFS; each seed %s virtual seconds with faults, and as long without as it takes."
-            .formatted(QuotaSimulation.FAULTS.toSeconds()),
-        QuotaSimulation::new,
-        out);
+    return play("./troupe sim gfs --quotas", "Quotas of GFS", QuotaSimulation.FAULTS, QuotaSimulation::new);
   }
 
-  private void runLarge(PrintWriter out) {
+  private void runLarge() {
     int servers = nodes == null ? 1_000 : nodes;
     if (servers < 10 || servers > 1_000 || servers % 5 != 0) {
       throw CommandFailure.usage("with --large, --nodes is a multiple of 5 from 10 to 1000");
     }
     LargeCluster.Size size = new LargeCluster.Size(servers, servers * 10_000);
-    line(
-        out,
-        "%,d chunks on %,d modelled chunkservers. The master's work takes as long as on this"
+    line("%,d chunks on %,d modelled chunkservers. The master's work takes as long as on this"
             + " machine's processor; all else is in virtual time.",
         size.chunks(),
         size.servers());
-    LargeCluster.Result result = LargeCluster.run(size, true, text -> line(out, "%s", text));
-    line(
-        out,
-        "All have registered %.1f s after the takeover, though %,d parts were lost.",
+    LargeCluster.Result result = LargeCluster.run(size, true, text -> line("%s", text));
+    line("All have registered %.1f s after the takeover, though %,d parts were lost.",
         seconds(result.registration()),
         result.lostParts());
-    line(
-        out,
-        "The %,d replicas of the lost chunkserver were made anew in %.1f s, at most %d at a time"
+    line("The %,d replicas of the lost chunkserver were made anew in %.1f s, at most %d at a time"
             + " on a chunkserver.",
         result.copies(),
         seconds(result.repair()),
         result.mostCopies());
-    line(
-        out,
-        "The master's longest step took %d ms, and %,d MB of heap were in use.",
+    line("The master's longest step took %d ms, and %,d MB of heap were in use.",
         result.longestStep().toMillis(),
         result.heapBytes() / 1_000_000);
   }
 
-  private static void runFigures(PrintWriter out) {
-    line(out, "The repair of one lost chunkserver with chunks of 64 MiB, in virtual time.");
-    line(out, "%12s %9s %8s %8s", "chunkservers", "replicas", "seconds", "GiB/s");
+  private void runFigures() {
+    line("The repair of one lost chunkserver with chunks of 64 MiB, in virtual time.");
+    line("%12s %9s %8s %8s", "chunkservers", "replicas", "seconds", "GiB/s");
     for (int servers : SERVERS_OF_FIGURES) {
       LargeCluster.Size size = new LargeCluster.Size(servers, servers * CHUNKS_FOR_EACH_SERVER);
       LargeCluster.Result result = LargeCluster.run(size, false, text -> {});
       double seconds = seconds(result.repair());
       double gibibytes = result.copies() / 16.0;
-      line(out, "%,12d %,9d %8.1f %8.1f", servers, result.copies(), seconds, gibibytes / seconds);
+      line("%,12d %,9d %8.1f %8.1f", servers, result.copies(), seconds, gibibytes / seconds);
     }
   }
 
@@ -175,8 +132,4 @@ final class SimGfsCommand implements Callable<Integer> {
     return time.toMillis() / 1e3;
   }
 
-  private static void line(PrintWriter out, String format, Object... values) {
-    out.println(String.format(Locale.ROOT, format, values));
-    out.flush();
-  }
 }

@@ -1,12 +1,8 @@
 package dev.troupe.app.gfs.cli;
 
-import dev.troupe.app.options.SimOptions;
+import dev.troupe.app.options.SimulationCommand;
 import dev.troupe.replicated.sim.SingletonSimulation;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Simulated runs of the replicated journal, a singleton and a lease. */
 @Command(
@@ -17,17 +13,10 @@ import picocli.CommandLine.Spec;
           + "faults end, and every node must be served. Exits with 0 only if every seed "
           + "passes."
     })
-final class SimSingletonCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-  @Mixin private SimOptions seeds;
+final class SimSingletonCommand extends SimulationCommand {
 
   @Override
   public Integer call() throws Exception {
-    return seeds.play(
-        "./troupe sim singleton",
-        "Journal, singleton and lease on three members and a client; each seed %s virtual seconds with faults, and as long without as it takes."
-            .formatted(SingletonSimulation.FAULTS.toSeconds()),
-        SingletonSimulation::new,
-        spec.commandLine().getOut());
+    return play("./troupe sim singleton", "Journal, singleton and lease on three members and a client", SingletonSimulation.FAULTS, SingletonSimulation::new);
   }
 }

@@ -1,13 +1,10 @@
 package dev.troupe.app.kv.cli;
 
+import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.StoreOptions;
 import org.apache.pekko.annotation.InternalApi;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The store's commands. */
 @Command(
@@ -33,9 +30,8 @@ import picocli.CommandLine.Spec;
       KvCommands.Ttl.class,
     })
 @InternalApi
-public final class KvCommand implements Runnable {
+public final class KvCommand extends CommandGroup {
 
-  @Spec private CommandSpec spec;
 
   @Mixin private final StoreOptions options;
 
@@ -51,9 +47,4 @@ public final class KvCommand implements Runnable {
     return options;
   }
 
-  @Override
-  public void run() {
-    CommandLine line = spec.commandLine();
-    throw new ParameterException(line, "Missing command after `kv`.");
-  }
 }

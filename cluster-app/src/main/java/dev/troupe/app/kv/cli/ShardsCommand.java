@@ -6,7 +6,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.ShardsClient;
-import dev.troupe.app.options.LocalOptions;
+import dev.troupe.app.options.ClusterCommand;
 import dev.troupe.app.options.TimeLimit;
 import dev.troupe.shards.Hosting;
 import dev.troupe.shards.Placement;
@@ -19,15 +19,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** Which group of the store has which shard; below it the commands that change that. */
 @Command(
@@ -39,15 +35,8 @@ import picocli.CommandLine.Spec;
     },
     synopsisSubcommandLabel = "[SUBCOMMAND]")
 @InternalApi
-public final class ShardsCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
-  @Mixin private LocalOptions options;
+public final class ShardsCommand extends ClusterCommand {
 
-  @Option(
-      names = "--json",
-      scope = ScopeType.INHERIT,
-      description = "Print one JSON object and nothing else.")
-  private boolean json;
 
   @Option(
       names = "--timeout",
@@ -183,7 +172,7 @@ public final class ShardsCommand implements Callable<Integer> {
   }
 
   private int printWhenDone(ShardsClient client) {
-    Screen screen = screen(spec.commandLine().getErr());
+    Screen screen = screen(err());
     ShardConfiguration reached = client.awaitTransfers(screen).latest();
     client.awaitMoves(screen);
     return print(reached, List.of(), client.hosting());
@@ -193,7 +182,7 @@ public final class ShardsCommand implements Callable<Integer> {
       ShardConfiguration configuration,
       List<Placement.Transfer> transfers,
       Optional<Hosting> hosting) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (json) {
       ObjectNode all = Json.MAPPER.valueToTree(configuration);
       all.set("transfers", Json.MAPPER.valueToTree(transfers));

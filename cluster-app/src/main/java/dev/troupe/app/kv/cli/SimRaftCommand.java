@@ -1,16 +1,12 @@
 package dev.troupe.app.kv.cli;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.options.SimOptions;
+import dev.troupe.app.options.SimulationCommand;
 import dev.troupe.raft.RaftSimulation;
 import dev.troupe.raft.RunSettings;
-import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Simulated runs of a Raft group. */
 @Command(
@@ -21,13 +17,11 @@ import picocli.CommandLine.Spec;
           + "be served. The run checks the paper's Figure 3 after each step, and all answers "
           + "at the end. Exits with 0 only if every seed passes."
     })
-final class SimRaftCommand implements Callable<Integer> {
+final class SimRaftCommand extends SimulationCommand {
 
   private final BiFunction<RunSettings, String, RaftSimulation> simulations;
 
-  @Spec private CommandSpec spec;
 
-  @Mixin private SimOptions seeds;
 
   @Option(
       names = "--nodes",
@@ -61,7 +55,7 @@ final class SimRaftCommand implements Callable<Integer> {
                 settings.faults().toSeconds(),
                 settings.quiet().toSeconds()),
         replay -> simulations.apply(settings, replay),
-        spec.commandLine().getOut());
+        out());
   }
 
   private RunSettings settings() {

@@ -5,23 +5,19 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** What all commands of MapReduce do: connect, speak, print. */
-abstract class MrBase implements Callable<Integer> {
+abstract class MrBase extends BaseCommand {
 
-  @Spec CommandSpec spec;
 
   @ParentCommand MrCommand mr;
 
@@ -48,13 +44,7 @@ abstract class MrBase implements Callable<Integer> {
 
   abstract int speak(MapReduceConnection connection) throws IOException, InterruptedException;
 
-  PrintWriter out() {
-    return spec.commandLine().getOut();
-  }
 
-  PrintWriter err() {
-    return spec.commandLine().getErr();
-  }
 
   void print(JsonNode object) throws IOException {
     out().println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(object));

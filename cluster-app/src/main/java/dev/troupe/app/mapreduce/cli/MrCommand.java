@@ -2,14 +2,12 @@ package dev.troupe.app.mapreduce.cli;
 
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.MapReduceConnection;
+import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.LocalOptions;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The commands of MapReduce. */
 @Command(
@@ -24,7 +22,7 @@ import picocli.CommandLine.Spec;
       "Ctrl-C ends the job, unless it was started with --background."
     })
 @InternalApi
-public class MrCommand implements Runnable {
+public class MrCommand extends CommandGroup {
 
   /** With all its commands. */
   @Command(
@@ -46,7 +44,6 @@ public class MrCommand implements Runnable {
       })
   public static final class All extends MrCommand {}
 
-  @Spec private CommandSpec spec;
 
   @Mixin private final LocalOptions cluster = new LocalOptions();
 
@@ -58,8 +55,4 @@ public class MrCommand implements Runnable {
     return JobClient.throughNode(cluster.require());
   }
 
-  @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "Missing command after `mr`.");
-  }
 }

@@ -27,9 +27,6 @@ public record Beacon(
     cluster = Collections.unmodifiableSortedSet(new TreeSet<>(cluster));
   }
 
-  boolean leads() {
-    return term > 0;
-  }
 
   boolean isInCluster() {
     return cluster.contains(from);

@@ -267,7 +267,7 @@ public final class MembersHttp {
     return json(status, JsonNodeFactory.instance.objectNode().put("error", why));
   }
 
-  static HttpResponse json(StatusCode status, ObjectNode json) {
+  static HttpResponse json(StatusCode status, JsonNode json) {
     return HttpResponse.create()
         .withStatus(status)
         .withEntity(ContentTypes.APPLICATION_JSON, json + "\n");

@@ -36,7 +36,6 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Allow;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -205,7 +204,7 @@ final class PageRoutes {
     return read(
         request,
         LIMIT,
-        query -> data.get(name).read(query).thenApply(it -> json(StatusCodes.OK, it)));
+        query -> data.get(name).read(query).thenApply(it -> MembersHttp.json(StatusCodes.OK, it)));
   }
 
   /** {@code page = on} has only ever opened names and logs to the machine's other accounts. */
@@ -292,11 +291,6 @@ final class PageRoutes {
     return new NoSuchElementException("the page has no such part");
   }
 
-  private static HttpResponse json(StatusCode status, JsonNode json) {
-    return HttpResponse.create()
-        .withStatus(status)
-        .withEntity(ContentTypes.APPLICATION_JSON, json + "\n");
-  }
 
   private static <T> CompletableFuture<T> now(T value) {
     return CompletableFuture.completedFuture(value);

@@ -1,12 +1,8 @@
 package dev.troupe.app.vm.cli;
 
-import dev.troupe.app.options.SimOptions;
+import dev.troupe.app.options.SimulationCommand;
 import dev.troupe.vmft.VmSimulation;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Simulated runs of VM FT. */
 @Command(
@@ -15,18 +11,11 @@ import picocli.CommandLine.Spec;
       "Simulates VM FT, and checks that clients see one machine.",
       "Primaries, backups and the arbiter crash, pause and lose links. Exits with 0 only if every seed passes."
     })
-final class SimVmCommand implements Callable<Integer> {
+final class SimVmCommand extends SimulationCommand {
 
-  @Spec private CommandSpec spec;
-  @Mixin private SimOptions seeds;
 
   @Override
   public Integer call() throws Exception {
-    return seeds.play(
-        "./troupe sim vm",
-        "A guest with its backup; each seed %s virtual seconds with faults, and as long without as it takes."
-            .formatted(VmSimulation.FAULTS.toSeconds()),
-        VmSimulation::new,
-        spec.commandLine().getOut());
+    return play("./troupe sim vm", "A guest with its backup", VmSimulation.FAULTS, VmSimulation::new);
   }
 }

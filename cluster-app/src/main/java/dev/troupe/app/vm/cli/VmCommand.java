@@ -6,7 +6,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.ops.Waits;
-import dev.troupe.app.options.LocalOptions;
+import dev.troupe.app.options.ClusterCommand;
 import dev.troupe.app.options.TimeLimit;
 import dev.troupe.app.vm.GuestClient;
 import dev.troupe.app.vm.GuestText;
@@ -20,14 +20,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** The guests of the role {@code vm}. */
 @Command(
@@ -38,18 +34,11 @@ import picocli.CommandLine.Spec;
           + "Without a subcommand this lists the guests."
     },
     synopsisSubcommandLabel = "[SUBCOMMAND]")
-final class VmCommand implements Callable<Integer> {
+final class VmCommand extends ClusterCommand {
   private static final String NAME = "The guest's name.";
   private static final Duration POLL = Duration.ofMillis(250);
 
-  @Spec private CommandSpec spec;
-  @Mixin private LocalOptions options;
 
-  @Option(
-      names = "--json",
-      scope = ScopeType.INHERIT,
-      description = "Print one JSON object and nothing else.")
-  private boolean json;
 
   @Option(
       names = "--timeout",
@@ -141,13 +130,12 @@ final class VmCommand implements Callable<Integer> {
     do {
       JsonNode log = client.logs(name, from);
       if (log.path("skipped").asLong() > 0 && !json) {
-        spec.commandLine()
-            .getErr()
+        err()
             .println("(" + log.path("skipped") + " bytes are no longer kept)");
       }
       print(log, log.path("text").asText());
       from = log.path("next").asLong();
-    } while (follow && !spec.commandLine().getOut().checkError() && Waits.pause(POLL));
+    } while (follow && !out().checkError() && Waits.pause(POLL));
     return ExitCode.OK;
   }
 
@@ -206,7 +194,7 @@ final class VmCommand implements Callable<Integer> {
 
   private GuestClient client() {
     TimeLimit.check(timeoutSeconds, 1);
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     Screen screen = new Screen(err, Progress.isTerminal(), Duration.ofSeconds(2));
     return GuestClient.of(options.require().places(), screen, Duration.ofSeconds(timeoutSeconds));
   }
@@ -215,10 +203,4 @@ final class VmCommand implements Callable<Integer> {
     return print(guest, GuestText.describe(guest));
   }
 
-  private int print(JsonNode object, String text) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(json ? object + "\n" : text);
-    out.flush();
-    return ExitCode.OK;
-  }
 }

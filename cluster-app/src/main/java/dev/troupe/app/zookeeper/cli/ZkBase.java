@@ -6,24 +6,20 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** What all commands of ZooKeeper do: work, explain a refusal, print. */
-abstract class ZkBase implements Callable<Integer> {
+abstract class ZkBase extends BaseCommand {
   static final String STANDARD = "-";
 
-  @Spec CommandSpec spec;
   @ParentCommand ZkCommand zk;
 
   /** What {@code --json} prints. */
@@ -70,13 +66,10 @@ abstract class ZkBase implements Callable<Integer> {
     }
   }
 
-  final PrintWriter out() {
-    return spec.commandLine().getOut();
-  }
 
   /** Standard error, for progress and notes. */
   final Screen screen() {
-    return new Screen(spec.commandLine().getErr(), Progress.isTerminal(), Duration.ofSeconds(2));
+    return new Screen(err(), Progress.isTerminal(), Duration.ofSeconds(2));
   }
 
   /** {@code System.out} keeps its failures to itself. */

@@ -5,6 +5,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.client.CommandUser;
+import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.LocalOptions;
 import dev.troupe.app.options.TimeLimit;
 import dev.troupe.app.options.TlsOptions;
@@ -21,11 +22,8 @@ import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** The commands of ZooKeeper. */
 @Command(
@@ -55,10 +53,9 @@ import picocli.CommandLine.Spec;
       ZkImportCommand.class,
     })
 @InternalApi
-public final class ZkCommand implements Runnable {
+public final class ZkCommand extends CommandGroup {
   private static final String SERVER = "([^\\s,/:\\[\\]]+|\\[[0-9a-fA-F:.]+\\]):[0-9]{1,5}";
 
-  @Spec private CommandSpec spec;
   @Mixin private final LocalOptions cluster = new LocalOptions();
 
   @Option(
@@ -202,8 +199,4 @@ public final class ZkCommand implements Runnable {
     return list;
   }
 
-  @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "Missing command after `zk`.");
-  }
 }
