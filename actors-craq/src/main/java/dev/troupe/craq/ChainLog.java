@@ -2,7 +2,6 @@ package dev.troupe.craq;
 
 import dev.troupe.craq.CraqAdmin.Entry;
 import dev.troupe.craq.CraqAdmin.Page;
-import dev.troupe.craq.CraqMessage.Caller;
 import dev.troupe.craq.Journal.Appended;
 import dev.troupe.craq.Store.Durability;
 import dev.troupe.craq.Store.Row;

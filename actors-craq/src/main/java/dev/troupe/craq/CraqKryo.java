@@ -47,7 +47,7 @@ public final class CraqKryo implements KryoModule {
     table.add(70_225, Journal.Written.class);
     table.add(70_226, Journal.Appended.class);
     table.add(70_227, Journal.Identity.class);
-    table.add(70_228, CraqMessage.Caller.class);
+    table.add(70_228, Caller.class);
     table.add(70_229, CraqMessage.Request.class);
     table.add(70_230, CraqMessage.Read.class);
     table.add(70_231, CraqMessage.Scan.class);

@@ -3,7 +3,6 @@ package dev.troupe.craq;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.troupe.craq.Command.Op;
-import dev.troupe.craq.CraqMessage.Caller;
 import dev.troupe.craq.Result.Status;
 import dev.troupe.craq.Write.Totals;
 import java.nio.ByteBuffer;

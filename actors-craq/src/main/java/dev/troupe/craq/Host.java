@@ -1,7 +1,6 @@
 package dev.troupe.craq;
 
 import dev.troupe.craq.CraqMessage.Answer;
-import dev.troupe.craq.CraqMessage.Caller;
 import dev.troupe.craq.CraqMessage.Reply;
 import dev.troupe.craq.CraqMessage.ToManager;
 import dev.troupe.net.Address;

@@ -2,7 +2,6 @@ package dev.troupe.craq;
 
 import dev.troupe.craq.Chain.Copy;
 import dev.troupe.craq.CraqMessage.Answer;
-import dev.troupe.craq.CraqMessage.Caller;
 import dev.troupe.craq.CraqMessage.Read;
 import dev.troupe.craq.CraqMessage.Report;
 import dev.troupe.craq.CraqMessage.Sign;

@@ -3,7 +3,6 @@ package dev.troupe.craq;
 import dev.troupe.craq.Chain.Copy;
 import dev.troupe.craq.Command.Op;
 import dev.troupe.craq.CraqMessage.AskHead;
-import dev.troupe.craq.CraqMessage.Caller;
 import dev.troupe.craq.CraqMessage.Forgotten;
 import dev.troupe.craq.CraqMessage.Order;
 import dev.troupe.craq.CraqMessage.Read;

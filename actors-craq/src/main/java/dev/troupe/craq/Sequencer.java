@@ -4,7 +4,6 @@ import dev.troupe.craq.Command.Op;
 import dev.troupe.craq.CraqAdmin.Entry;
 import dev.troupe.craq.CraqAdmin.Page;
 import dev.troupe.craq.CraqMessage.Answer;
-import dev.troupe.craq.CraqMessage.Caller;
 import dev.troupe.craq.CraqMessage.Done;
 import dev.troupe.craq.CraqMessage.Forgotten;
 import dev.troupe.craq.CraqMessage.Request;

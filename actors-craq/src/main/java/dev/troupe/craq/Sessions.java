@@ -1,6 +1,5 @@
 package dev.troupe.craq;
 
-import dev.troupe.craq.CraqMessage.Caller;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.troupe.craq;
 
 import dev.troupe.craq.CraqMessage.AskVersion;
-import dev.troupe.craq.CraqMessage.Caller;
 import dev.troupe.craq.CraqMessage.Fetch;
 import dev.troupe.craq.CraqMessage.Forward;
 import dev.troupe.craq.CraqMessage.Offer;

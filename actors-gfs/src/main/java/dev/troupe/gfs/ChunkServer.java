@@ -1,5 +1,10 @@
 package dev.troupe.gfs;
 
+import java.util.LinkedHashMap;
+import dev.troupe.gfs.chunkserver.Input;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import dev.troupe.gfs.GfsMessage.ToChunkServer;
 import dev.troupe.gfs.chunkserver.Startup;
 import dev.troupe.gfs.disk.ChunkFiles;
@@ -27,10 +32,6 @@ public final class ChunkServer {
 
   /** Ends all that it does as a primary, and takes nothing new; answered when that is done. */
   public record Drain(ActorRef<Done> replyTo) implements Command {}
-
-  /** The commands that only the chunkserver's own parts send. */
-  @InternalApi
-  public non-sealed interface Internal extends Command {}
 
   /**
    * A chunkserver, reached at its node's network as {@link GfsActors#CHUNK_SERVER}.
@@ -68,6 +69,22 @@ public final class ChunkServer {
     if (folders.isEmpty()) {
       throw new IllegalArgumentException("a chunkserver needs a folder");
     }
-    return Startup.create(settings, network, clock, random, folders, executor, watcher);
+    var disks = new LinkedHashMap<>(folders);
+    return Behaviors.intercept(
+        AsInput::new,
+        new Startup(settings, network, clock, random, disks, executor, watcher).behavior());
+  }
+
+  /** Translates the node's commands. The chunkserver's own messages pass it untouched. */
+  private static final class AsInput extends BehaviorInterceptor<Command, Input> {
+    AsInput() {
+      super(Command.class);
+    }
+
+    @Override
+    public Behavior<Input> aroundReceive(
+        TypedActorContext<Command> context, Command command, ReceiveTarget<Input> target) {
+      return target.apply(context, new Input.Drain(((Drain) command).replyTo()));
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.BatchQueue;
 import dev.troupe.gfs.master.Desk;
 import dev.troupe.gfs.master.Peers;
@@ -56,16 +57,6 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   @InternalApi
   public record Batch(List<GfsMessage.ToMaster> messages, boolean tick) {}
 
-  /** What a master is given, in each of its lives. */
-  @InternalApi
-  public record Setup(
-      GfsSettings settings,
-      Network network,
-      NodeClock clock,
-      RandomGenerator random,
-      Consumer<MasterStatus> watcher,
-      Peers peers) {}
-
   private static final Logger LOG = LoggerFactory.getLogger(Master.class);
 
   private final Setup setup;
@@ -83,8 +74,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   /** The state after the events that are being written; null during the recovery. */
   private Metadata decided;
 
-  @InternalApi
-  public Master(
+  private Master(
       Setup setup,
       MastersJournal journal,
       Address self,
@@ -129,15 +119,8 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
    * @param standby of this node, which outlives its masters
    */
   @InternalApi
-  public static Behavior<MasterCommand> create(
-      GfsSettings settings,
-      Network network,
-      NodeClock clock,
-      RandomGenerator random,
-      Consumer<MasterStatus> watcher,
-      Peers peers,
-      ActorRef<Standby.Command> standby) {
-    return BatchQueue.create(new Setup(settings, network, clock, random, watcher, peers), standby);
+  public static Behavior<MasterCommand> create(Setup setup, ActorRef<Standby.Command> standby) {
+    return BatchQueue.create(setup, standby, Master::start);
   }
 
   /** For measurements: on an empty journal, with a state that no log has. */
@@ -156,11 +139,19 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   @InternalApi
   public static Behavior<MasterCommand> withOwnStandby(
       Setup setup, Behavior<Standby.Command> standby) {
-    return Behaviors.setup(context -> BatchQueue.create(setup, context.spawn(standby, "standby")));
+    return Behaviors.setup(context -> create(setup, context.spawn(standby, "standby")));
   }
 
-  @InternalApi
-  public Behavior<Batch> behavior() {
+  private static BatchQueue.Life start(
+      Setup setup, ActorContext<MasterCommand> queue, Address self, LogPosition position) {
+    MastersJournal journal = MastersJournal.of(queue.getSystem());
+    Master master = new Master(setup, journal, self, queue.getSelf(), position);
+    ActorRef<Batch> child = queue.spawnAnonymous(master.behavior());
+    queue.watch(child);
+    return (messages, tick) -> child.tell(new Batch(messages, tick));
+  }
+
+  private Behavior<Batch> behavior() {
     return Behaviors.setup(
         given -> {
           context = given;

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.master.Setup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.common.Bundles;
@@ -61,7 +62,7 @@ class MasterBatchesTest {
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
           return Master.withOwnStandby(
-              new Master.Setup(gfs, watched(network), network, world.random(), now -> {}, peers),
+              new Setup(gfs, watched(network), network, world.random(), now -> {}, peers),
               Standby.create(gfs, world.random()));
         });
     sim.node(

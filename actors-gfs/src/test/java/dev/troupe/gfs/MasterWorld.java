@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.master.Setup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsMessage.Answer;
@@ -87,7 +88,7 @@ public final class MasterWorld implements AutoCloseable {
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
           return Master.withOwnStandby(
-              new Master.Setup(gfs, network, network, world.random(), now -> status = now, peers),
+              new Setup(gfs, network, network, world.random(), now -> status = now, peers),
               Standby.create(gfs, world.random()));
         });
     sim.node(

@@ -1,5 +1,9 @@
 package dev.troupe.mapreduce;
 
+import static dev.troupe.mapreduce.storage.GfsFailures.isMissing;
+import static dev.troupe.mapreduce.storage.GfsFailures.orIfMissing;
+import static dev.troupe.mapreduce.storage.GfsFailures.translated;
+
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
@@ -12,11 +16,9 @@ import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.gfs.rights.ConfinedGfs;
 import dev.troupe.gfs.rights.FileIds;
 import dev.troupe.mapreduce.api.InputKind;
-import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.owner.OwnerRights;
-import dev.troupe.mapreduce.scratch.DeletionCheck;
 import dev.troupe.mapreduce.storage.GfsSplits;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.storage.ShortCircuit;
@@ -37,39 +39,30 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.japi.Pair;
-import org.apache.pekko.stream.IOOperationIncompleteException;
 import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.StreamConverters;
 import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 
 /** Jobs read from GFS and write to it. */
 public final class GfsJobFiles implements JobFiles {
-
-  /** A file is read so far beyond a split at first: longer than most records are. */
-  private static final long BEYOND = 4 << 10;
 
   private static final int PIECE = 256 << 10;
 
@@ -79,15 +72,6 @@ public final class GfsJobFiles implements JobFiles {
   private static final int AT_ONCE = 16;
 
   private static final int RECENT_IDS = 1 << 14;
-
-  private static final Set<Refusal> LASTING =
-      EnumSet.of(
-          Refusal.NOT_FOUND,
-          Refusal.ALREADY_EXISTS,
-          Refusal.NOT_A_FOLDER,
-          Refusal.IS_A_FOLDER,
-          Refusal.NOT_EMPTY,
-          Refusal.BAD_REQUEST);
 
   private final Gfs gfs;
   private final GfsSplits splits;
@@ -101,7 +85,7 @@ public final class GfsJobFiles implements JobFiles {
 
   @InternalApi
   public ShortCircuit shortCircuit(LocalDisk disk) {
-    return new ShortCircuit(this, gfs, system, disk);
+    return new ShortCircuit(gfs, system, disk);
   }
 
   @Override
@@ -143,7 +127,7 @@ public final class GfsJobFiles implements JobFiles {
   @Override
   @InternalApi
   public CompletionStage<InputListing> listing(List<String> paths) {
-    return said(
+    return translated(
         GfsTree.watch(gfs, paths)
             .atOneMoment(() -> FileWalk.inputs(new GfsTree(gfs), paths))
             .thenCompose(
@@ -175,14 +159,14 @@ public final class GfsJobFiles implements JobFiles {
   @Override
   @InternalApi
   public CompletionStage<Split> pin(String path) {
-    return said(
+    return translated(
         gfs.stat(path)
             .thenApply(file -> FileList.whole(path, file.length()).withFileId(file.fileId())));
   }
 
   @Override
   public CompletionStage<Map<String, List<FileChunk>>> chunks(Collection<String> paths) {
-    return said(
+    return translated(
         Source.from(paths)
             .filterNot(FileList::isList)
             .mapAsync(
@@ -199,12 +183,12 @@ public final class GfsJobFiles implements JobFiles {
 
   @Override
   public CompletionStage<Boolean> exists(String path) {
-    return said(orIfMissing(gfs.stat(path).thenApply(file -> true), () -> false));
+    return translated(orIfMissing(gfs.stat(path).thenApply(file -> true), () -> false));
   }
 
   @Override
   public CompletionStage<List<String>> names(String folder) {
-    return said(
+    return translated(
         orIfMissing(
             gfs.list(folder)
                 .thenApply(
@@ -218,7 +202,7 @@ public final class GfsJobFiles implements JobFiles {
   @Override
   @InternalApi
   public CompletionStage<OptionalLong> lastChange(String folder) {
-    return said(
+    return translated(
         orIfMissing(
             gfs.list(folder)
                 .thenCompose(
@@ -234,19 +218,19 @@ public final class GfsJobFiles implements JobFiles {
 
   @Override
   public CompletionStage<byte[]> head(String path, int bytes) {
-    return said(read(path, 0, bytes).thenApply(ByteString::toArray));
+    return translated(read(path, 0, bytes).thenApply(ByteString::toArray));
   }
 
   @Override
   @InternalApi
   public CompletionStage<byte[]> head(Split split, int bytes) {
-    return said(whole(splits.read(split, 0, bytes)).thenApply(ByteString::toArray));
+    return translated(whole(splits.read(split, 0, bytes)).thenApply(ByteString::toArray));
   }
 
   @Override
   @InternalApi
   public CompletionStage<byte[]> read(Split bytes) {
-    return said(
+    return translated(
         splits
             .stat(bytes)
             .thenCompose(file -> gfs.readAt(file, bytes.start(), Math.toIntExact(bytes.length())))
@@ -262,7 +246,7 @@ public final class GfsJobFiles implements JobFiles {
     // GFS does not give out the raw bytes of a file of records.
     return head.exceptionallyCompose(
         failure ->
-            said(splits.stat(split))
+            translated(splits.stat(split))
                 .thenCompose(
                     file ->
                         file.kind() == FileKind.RECORDS
@@ -352,24 +336,7 @@ public final class GfsJobFiles implements JobFiles {
       return splits.ranges(split, ranges.get());
     }
     SplitCut cut = Inputs.cut(job, split, head);
-    return cut.isComplete() ? Source.empty() : taken(split, cut, cut.from());
-  }
-
-  /** What the cut takes from this offset on. */
-  @InternalApi
-  public Source<ByteString, NotUsed> taken(Split split, SplitCut cut, long from) {
-    long beyond = Math.min(split.fileLength(), split.end() + BEYOND);
-    return splits
-        .read(split, from, beyond - from)
-        .concatLazy(
-            Source.lazySource(() -> splits.read(split, beyond, split.fileLength() - beyond)))
-        .takeWhile(bytes -> !cut.isComplete())
-        .map(
-            bytes -> {
-              byte[] array = bytes.toArrayUnsafe();
-              return bytes.take(cut.take(array, 0, array.length));
-            })
-        .takeWhile(bytes -> !cut.isComplete(), true);
+    return cut.isComplete() ? Source.empty() : splits.taken(split, cut, cut.from());
   }
 
   /** The records of the chunks that begin in the split. */
@@ -426,24 +393,14 @@ public final class GfsJobFiles implements JobFiles {
     return toFile(splits.read(file, 0, Long.MAX_VALUE), to);
   }
 
-  /**
-   * Not with {@code FileIO.toPath}, which drops the rest of a piece that a full disk cuts short.
-   */
-  @InternalApi
-  public CompletionStage<Done> toFile(Source<ByteString, NotUsed> bytes, Path to) {
-    return said(
-        bytes
-            .watchTermination(Keep.right())
-            .toMat(
-                StreamConverters.fromOutputStream(() -> DeletionCheck.newOutputStream(to)),
-                (read, written) -> written.thenCompose(result -> read))
-            .run(system));
+  private CompletionStage<Done> toFile(Source<ByteString, NotUsed> bytes, Path to) {
+    return translated(LocalDisk.write(bytes, to, system));
   }
 
   @Override
   public CompletionStage<Done> save(Path from, String path, LongConsumer progress) {
     AtomicLong gone = new AtomicLong();
-    return said(
+    return translated(
         FileIO.fromPath(from, PIECE)
             .map(
                 bytes -> {
@@ -464,7 +421,7 @@ public final class GfsJobFiles implements JobFiles {
   @Override
   @InternalApi
   public CompletionStage<Done> write(String path, byte[] bytes) {
-    return said(
+    return translated(
         Source.single(ByteString.fromArrayUnsafe(bytes))
             .runWith(gfs.write(path, WriteOptions.replace()), system)
             .thenApply(file -> Done.getInstance()));
@@ -477,7 +434,7 @@ public final class GfsJobFiles implements JobFiles {
     CompletionStage<Done> moved =
         gfs.mkdirs(to.substring(0, Math.max(1, to.lastIndexOf('/'))))
             .thenCompose(done -> gfs.rename(from, to, overwrite));
-    return said(
+    return translated(
         moved
             .handle(
                 (done, failure) ->
@@ -500,7 +457,7 @@ public final class GfsJobFiles implements JobFiles {
   @Override
   @InternalApi
   public CompletionStage<FolderVersion> version(String folder) {
-    return said(
+    return translated(
         orIfMissing(
             gfs.stat(folder)
                 .thenCombine(
@@ -512,23 +469,23 @@ public final class GfsJobFiles implements JobFiles {
   @Override
   @InternalApi
   public CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
-    return said(gfs.merge(merge));
+    return translated(gfs.merge(merge));
   }
 
   @Override
   public CompletionStage<Done> makeFolder(String path) {
-    return said(gfs.mkdirs(path).thenApply(made -> Done.getInstance()));
+    return translated(gfs.mkdirs(path).thenApply(made -> Done.getInstance()));
   }
 
   @Override
   public CompletionStage<Done> delete(String path) {
-    return said(orIfMissing(gfs.deleteForGood(path, true), Done::getInstance));
+    return translated(orIfMissing(gfs.deleteForGood(path, true), Done::getInstance));
   }
 
   @Override
   @InternalApi
   public CompletionStage<Done> chargeTo(String output, String folder) {
-    return said(
+    return translated(
         gfs.quotas(output)
             .thenCompose(
                 quotas ->
@@ -537,44 +494,4 @@ public final class GfsJobFiles implements JobFiles {
                         : gfs.makeStagingFolder(folder, output)));
   }
 
-  // ---- failures
-
-  @InternalApi
-  public static boolean isMissing(Throwable failure) {
-    return cause(failure) instanceof GfsException refused && refused.why() == Refusal.NOT_FOUND;
-  }
-
-  private static Throwable cause(Throwable failure) {
-    boolean wraps =
-        failure instanceof CompletionException || failure instanceof IOOperationIncompleteException;
-    return wraps && failure.getCause() != null ? cause(failure.getCause()) : failure;
-  }
-
-  private static <T> CompletionStage<T> orIfMissing(CompletionStage<T> stage, Supplier<T> value) {
-    return stage.exceptionally(
-        failure -> {
-          if (isMissing(failure)) {
-            return value.get();
-          }
-          throw new CompletionException(cause(failure));
-        });
-  }
-
-  /** Every failure as the one that is promised. */
-  private static <T> CompletionStage<T> said(CompletionStage<T> stage) {
-    return stage.exceptionally(
-        failure -> {
-          Throwable cause = cause(failure);
-          if (cause instanceof JobFilesException known) {
-            throw known;
-          }
-          boolean lasting =
-              cause instanceof InvalidJobException
-                  || GfsException.isOverQuota(cause)
-                  || (cause instanceof GfsException refused
-                      && (LASTING.contains(refused.why()) || refused.isChunkLost()));
-          String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-          throw new JobFilesException(lasting, text, cause);
-        });
-  }
 }

@@ -1,11 +1,11 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.gfs.rights.UserRights;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
-import java.util.Locale;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Where a job has what it needs in the file system while it runs. */
@@ -47,7 +47,7 @@ public final class JobPaths {
   }
 
   static String part(String job, int reduce) {
-    return output(job) + String.format(Locale.ROOT, "/part-r-%05d", reduce);
+    return output(job) + "/" + PartNames.ofReduce(reduce);
   }
 
   /** Where a part belongs, with the suffix of the job's compression. */
@@ -60,6 +60,6 @@ public final class JobPaths {
   static String part(String job, TaskId task) {
     return task.kind() == TaskId.Kind.REDUCE
         ? part(job, task.number())
-        : output(job) + String.format(Locale.ROOT, "/part-m-%05d", task.number());
+        : output(job) + "/" + PartNames.ofMap(task.number());
   }
 }

@@ -52,7 +52,6 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -84,11 +83,9 @@ public final class JobRegistry
 
   private record Standing(JobStatus status) implements Command, StashGuard.Droppable {}
 
-  @InternalApi
-  public record Declined(Offer offer) implements Command, StashGuard.Droppable {}
+  private record Declined(Offer offer) implements Command, StashGuard.Droppable {}
 
-  @InternalApi
-  public record CoordinatorStopped(int number, ActorRef<Coordinator.Command> coordinator)
+  private record CoordinatorStopped(int number, ActorRef<Coordinator.Command> coordinator)
       implements Command {}
 
   private enum Recovered implements Command {
@@ -106,10 +103,8 @@ public final class JobRegistry
     INSTANCE
   }
 
-  @InternalApi
-  public record Cleaning(Cleaner.Step step) implements Command {}
+  private record Cleaning(Cleaner.Step step) implements Command {}
 
-  @InternalApi public static final String KILLED = "killed";
 
   private static final int SNAPSHOT_EVERY = 100;
 
@@ -122,9 +117,9 @@ public final class JobRegistry
   private final KnownWorkers workers;
   private final RunningPipelines pipelines;
   private final Admission admission;
-  private final Coordinators coordinators;
+  private final Coordinators<Command> coordinators;
   private final Chains chains;
-  private final Cleaner cleaner;
+  private final Cleaner<Command> cleaner;
   private final TimerScheduler<Command> timers;
 
   private JobRegistry(
@@ -145,11 +140,12 @@ public final class JobRegistry
     this.workers = new KnownWorkers(clock, settings);
     this.pipelines = new RunningPipelines(clock);
     this.admission = new Admission(settings.limits(), clock, files, workers);
-    this.cleaner = new Cleaner(context, timers, settings, clock, files, admission::isPlanning);
+    this.cleaner = new Cleaner<>(context, timers, Cleaning::new, settings, clock, files, admission::isPlanning);
     this.chains = new Chains(settings, clock, network, files, workers, standing);
     ActorRef<JobStatus> statuses = context.messageAdapter(JobStatus.class, Standing::new);
+    var commands = new Coordinators.Commands<Command>(statuses, Declined::new, CoordinatorStopped::new);
     this.coordinators =
-        new Coordinators(context, settings, clock, network, files, workers, statuses);
+        new Coordinators<>(context, commands, settings, clock, network, files, workers);
     network.register(
         MapReduceActors.REGISTRY,
         ToRegistry.class,
@@ -424,7 +420,7 @@ public final class JobRegistry
   /** Only now can its journal have another writer. */
   private Effect<OfRegistry, RegistryState> onCoordinatorStopped(
       RegistryState state, CoordinatorStopped stopped) {
-    if (!coordinators.forget(stopped)) {
+    if (!coordinators.forget(stopped.number(), stopped.coordinator())) {
       return Effect().none();
     }
     coordinators.spawnMissing(state);

@@ -36,6 +36,9 @@ public record JobStatus(
     long endedMillis)
     implements KryoMessage {
 
+  /** The error of a job that was killed. */
+  @InternalApi public static final String KILLED = "killed";
+
   /** This status with other counters. */
   @InternalApi
   public JobStatus withCounters(SortedMap<String, Long> others) {

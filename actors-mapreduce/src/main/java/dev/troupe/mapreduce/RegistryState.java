@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce;
 
+import java.util.function.BiPredicate;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
 import dev.troupe.mapreduce.MapReduceEvent.JobKilled;
@@ -14,7 +15,6 @@ import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.key.InputDigest;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.registry.AcceptedJobs;
-import dev.troupe.mapreduce.registry.JobStatuses;
 import dev.troupe.mapreduce.share.RetentionRules;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -235,10 +235,14 @@ public final class RegistryState {
       return fingerprint(job) == JobFingerprint.of(submitted);
     }
     // The status is all that an older release keeps of an ended job.
-    JobStatus known =
-        ended(job).orElseGet(() -> JobStatuses.of(jobs.get(job), JobPhase.WAITING, 0));
-    return known.name().equals(submitted.name())
-        && known.outputFolder().equals(submitted.outputFolder());
+    BiPredicate<String, String> isSubmitted =
+        (name, output) -> name.equals(submitted.name()) && output.equals(submitted.outputFolder());
+    Optional<JobStatus> over = ended(job);
+    if (over.isPresent()) {
+      return isSubmitted.test(over.get().name(), over.get().outputFolder());
+    }
+    JobSpec known = jobs.get(job).accepted().spec();
+    return isSubmitted.test(known.name(), known.outputFolder());
   }
 
   private long fingerprint(String job) {

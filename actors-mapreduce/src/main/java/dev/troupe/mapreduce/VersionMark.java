@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.JobKey;
@@ -64,13 +65,13 @@ public final class VersionMark {
 
   /** An older registry would run a user's job with all rights. */
   static JobSpec addIfNeeded(String job, JobSpec spec) {
-    return JobOwner.of(job).isPresent() && !JobFormat.needsTables(spec)
+    return JobOwner.of(job).isPresent() && !JobFormatRules.needsTables(spec)
         ? spec.withOutputFolder(USERS + spec.outputFolder())
         : addIfNeeded(spec);
   }
 
   static JobSpec addIfNeeded(JobSpec spec) {
-    if (JobFormat.needsTables(spec)) {
+    if (JobFormatRules.needsTables(spec)) {
       return spec.withOutputFolder(UPKEEP + spec.outputFolder());
     } else if (ChainJob.is(spec) || JobKey.of(spec).isPresent()) {
       return spec.withOutputFolder(BACKGROUND + spec.outputFolder());
@@ -81,7 +82,7 @@ public final class VersionMark {
     } else if (TableInput.readsOrWritesTable(spec)) {
       return spec.withOutputFolder(TABLES + spec.outputFolder());
     }
-    return JobFormat.needsCurrent(spec)
+    return JobFormatRules.needsCurrent(spec)
         ? spec.withInputs(Stream.concat(Stream.of(PATH), spec.inputs().stream()).toList())
         : spec;
   }

@@ -46,7 +46,7 @@ import org.apache.pekko.annotation.InternalApi;
  */
 public final class ZooKeeperNode implements Extension {
   /** The role of its voters in the cluster's directory. */
-  public static final String ROLE = "zookeeper";
+  public static final String ROLE = ZooKeeperMember.GROUP;
 
   private static final NodeExtensionId<ZooKeeperNode> ID =
       new NodeExtensionId<>(system -> configured(ClusterNode.get(system)));

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import static dev.troupe.testing.Await.await;
 
+import dev.troupe.gfs.master.Setup;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -159,13 +160,12 @@ final class MasterFigures {
             GfsNode.ROLE,
             GfsActors.MASTER,
             run ->
-                Master.create(
-                    settings,
+                Master.create(new Setup(settings,
                     run.network(),
                     NodeClock.system(),
                     new Random(2),
                     status -> {},
-                    Peers.UPGRADED,
+                    Peers.UPGRADED),
                     standby));
   }
 

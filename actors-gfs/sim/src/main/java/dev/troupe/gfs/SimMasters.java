@@ -1,6 +1,6 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.net.Network;
@@ -29,12 +29,12 @@ final class SimMasters {
   private static final Duration AGAIN = Duration.ofMillis(20);
 
   private final ActorContext<Command> context;
-  private final Master.Setup setup;
+  private final Setup setup;
   private final SimDisk disk;
   private final List<ActorRef<Standby.Command>> standbys;
   private int masters;
 
-  private SimMasters(ActorContext<Command> context, Master.Setup setup, SimDisk disk, long seed) {
+  private SimMasters(ActorContext<Command> context, Setup setup, SimDisk disk, long seed) {
     this.context = context;
     this.setup = setup;
     this.disk = disk;
@@ -51,8 +51,8 @@ final class SimMasters {
     return Behaviors.setup(
         context -> {
           GfsSettings settings = GfsSettings.of(context.getSystem().settings().config());
-          Master.Setup setup =
-              new Master.Setup(settings, network, clock, random, status -> {}, Peers.UPGRADED);
+          Setup setup =
+              new Setup(settings, network, clock, random, status -> {}, Peers.UPGRADED);
           return new SimMasters(context, setup, disk, seed).running();
         });
   }
@@ -60,7 +60,7 @@ final class SimMasters {
   private Behavior<Command> running() {
     masters++;
     ActorRef<MasterCommand> master =
-        context.spawn(BatchQueue.create(setup, standbys.get(masters % 2)), "master-" + masters);
+        context.spawn(Master.create(setup, standbys.get(masters % 2)), "master-" + masters);
     context.watchWith(master, Command.STOPPED);
     return Behaviors.receive(Command.class)
         .onMessageEquals(Command.TAKE_OVER, () -> stopping(master))

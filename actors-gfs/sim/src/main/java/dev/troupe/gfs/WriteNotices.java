@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.Behavior;
@@ -18,7 +19,7 @@ final class WriteNotices {
   private WriteNotices() {}
 
   /** All standbys with this behaviour are told when the master of one of them has written. */
-  static Behavior<Standby.Command> standby(ActorContext<?> parent, Master.Setup setup) {
+  static Behavior<Standby.Command> standby(ActorContext<?> parent, Setup setup) {
     WriteNotices notices = new WriteNotices();
     return Behaviors.monitor(
         Standby.Command.class,

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.chunkserver;
 
-import dev.troupe.gfs.ChunkServer.Command;
-import dev.troupe.gfs.ChunkServer.Drain;
+import dev.troupe.gfs.chunkserver.Input.Drain;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -27,13 +26,13 @@ final class Draining extends State {
   }
 
   @Override
-  Behavior<Command> drain(Drain drain) {
+  Behavior<Input> drain(Drain drain) {
     world.awaitingDrain.add(drain.replyTo());
     return this;
   }
 
   @Override
-  Behavior<Command> tick() {
+  Behavior<Input> tick() {
     if (duties.isIdle()) {
       world.awaitingDrain.forEach(asker -> asker.tell(Done.getInstance()));
       world.awaitingDrain.clear();

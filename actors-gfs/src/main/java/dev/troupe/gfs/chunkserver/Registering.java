@@ -1,6 +1,5 @@
 package dev.troupe.gfs.chunkserver;
 
-import dev.troupe.gfs.ChunkServer.Command;
 import dev.troupe.gfs.ChunkServerStatus;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
@@ -10,7 +9,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 final class Registering extends State {
 
   Registering(
-      ActorContext<Command> context,
+      ActorContext<Input> context,
       World world,
       Duties duties,
       Ticker timer,
@@ -42,13 +41,13 @@ final class Registering extends State {
   }
 
   @Override
-  Behavior<Command> unknown() {
+  Behavior<Input> unknown() {
     heartbeatAnswered();
     return this;
   }
 
   @Override
-  Behavior<Command> registered() {
+  Behavior<Input> registered() {
     State next = world.draining ? new Draining(this) : new Serving(this);
     return next.begin();
   }

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.chunkserver;
 
-import dev.troupe.gfs.ChunkServer.Command;
-import dev.troupe.gfs.ChunkServer.Drain;
+import dev.troupe.gfs.chunkserver.Input.Drain;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.GfsActors;
@@ -15,7 +14,6 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +31,14 @@ import org.apache.pekko.annotation.InternalApi;
 
 /** Starts a chunkserver's actor: opens its disks, and then lets it register with the master. */
 @InternalApi
-public final class Startup {
+public record Startup(
+    ChunkServerSettings settings,
+    Network network,
+    NodeClock clock,
+    RandomGenerator random,
+    Map<String, ChunkFiles> folders,
+    Executor executor,
+    Consumer<ChunkServerStatus> watcher) {
 
   /**
    * A disk that cannot be read at the start is tried again soon, before the master gives its
@@ -41,59 +46,35 @@ public final class Startup {
    */
   private static final Duration DISK_AGAIN = Duration.ofMillis(500);
 
-  /** A chunkserver's settings and collaborators. */
-  private record Parts(
-      ChunkServerSettings settings,
-      Network network,
-      NodeClock clock,
-      RandomGenerator random,
-      Map<String, ChunkFiles> folders,
-      Executor executor,
-      Consumer<ChunkServerStatus> watcher) {}
-
-  private Startup() {}
-
-  public static Behavior<Command> create(
-      ChunkServerSettings settings,
-      Network network,
-      NodeClock clock,
-      RandomGenerator random,
-      Map<String, ChunkFiles> folders,
-      Executor executor,
-      Consumer<ChunkServerStatus> watcher) {
-    Parts parts =
-        new Parts(
-            settings, network, clock, random, new LinkedHashMap<>(folders), executor, watcher);
-    return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> begin(context, timers, parts)));
+  public Behavior<Input> behavior() {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers -> begin(context, timers)));
   }
 
-  private static Behavior<Command> begin(
-      ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
+  private Behavior<Input> begin(ActorContext<Input> context, TimerScheduler<Input> timers) {
     Address self =
-        parts.network.register(
+        network.register(
             GfsActors.CHUNK_SERVER,
             ToChunkServer.class,
             context.messageAdapter(ToChunkServer.class, Received::new));
     World world =
         new World(
-            parts.settings,
-            parts.network,
-            parts.clock,
+            settings,
+            network,
+            clock,
             self,
-            parts.random,
-            parts.folders,
+            random,
+            folders,
             new World.Disk() {
               @Override
               public <T> void run(Callable<T> work, BiConsumer<T, Throwable> then) {
-                Startup.run(context, parts.executor, work, then);
+                Startup.run(context, executor, work, then);
               }
             });
-    return new Opening(context, timers, world, parts.watcher, world.now()).begin();
+    return new Opening(context, timers, world, watcher, world.now()).begin();
   }
 
   private static <T> void run(
-      ActorContext<Command> context,
+      ActorContext<Input> context,
       Executor executor,
       Callable<T> work,
       BiConsumer<T, Throwable> then) {
@@ -116,15 +97,15 @@ public final class Startup {
 
   /** Looks at the disks; until it has, nobody gets an answer. */
   private record Opening(
-      ActorContext<Command> context,
-      TimerScheduler<Command> timers,
+      ActorContext<Input> context,
+      TimerScheduler<Input> timers,
       World world,
       Consumer<ChunkServerStatus> watcher,
       long sinceNanos) {
 
-    Behavior<Command> begin() {
+    Behavior<Input> begin() {
       open();
-      return Behaviors.receive(Command.class)
+      return Behaviors.receive(Input.class)
           .onMessage(Received.class, this::received)
           .onMessageEquals(Timer.OPEN, this::again)
           .onMessage(Continue.class, this::opened)
@@ -149,19 +130,19 @@ public final class Startup {
       }
     }
 
-    private Behavior<Command> again() {
+    private Behavior<Input> again() {
       open();
       return Behaviors.same();
     }
 
-    private Behavior<Command> received(Received received) {
+    private Behavior<Input> received(Received received) {
       if (received.message() instanceof GfsMessage.MasterAt found) {
         world.master = found.master();
       }
       return Behaviors.same();
     }
 
-    private Behavior<Command> opened(Continue next) {
+    private Behavior<Input> opened(Continue next) {
       next.with().run();
       if (!world.opened) {
         return Behaviors.same();
@@ -171,7 +152,7 @@ public final class Startup {
       return new Registering(context, world, duties, timer, watcher).begin();
     }
 
-    private Behavior<Command> drain(Drain drain) {
+    private Behavior<Input> drain(Drain drain) {
       world.draining = true;
       drain.replyTo().tell(Done.getInstance());
       return Behaviors.same();

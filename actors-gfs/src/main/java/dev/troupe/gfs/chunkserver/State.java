@@ -1,7 +1,6 @@
 package dev.troupe.gfs.chunkserver;
 
-import dev.troupe.gfs.ChunkServer.Command;
-import dev.troupe.gfs.ChunkServer.Drain;
+import dev.troupe.gfs.chunkserver.Input.Drain;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
 import dev.troupe.gfs.GfsMessage.MasterAt;
@@ -22,7 +21,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * The base of a chunkserver's states: {@link Registering}, {@link Serving} and {@link Draining}.
  * Each serves clients and other chunkservers, as far as leases allow.
  */
-abstract class State extends AbstractBehavior<Command> {
+abstract class State extends AbstractBehavior<Input> {
   final World world;
   final Duties duties;
   private final Ticker timer;
@@ -30,7 +29,7 @@ abstract class State extends AbstractBehavior<Command> {
   private long beatAt;
 
   State(
-      ActorContext<Command> context,
+      ActorContext<Input> context,
       World world,
       Duties duties,
       Ticker timer,
@@ -59,7 +58,7 @@ abstract class State extends AbstractBehavior<Command> {
   abstract void tellMaster();
 
   @Override
-  public Receive<Command> createReceive() {
+  public Receive<Input> createReceive() {
     return newReceiveBuilder()
         .onMessage(Received.class, received -> awake(take(received.message())))
         .onMessage(Continue.class, next -> awake(goOn(next)))
@@ -69,23 +68,23 @@ abstract class State extends AbstractBehavior<Command> {
   }
 
   /** Any message may have begun work that needs ticks. */
-  private Behavior<Command> awake(Behavior<Command> next) {
+  private Behavior<Input> awake(Behavior<Input> next) {
     if (duties.needTicks()) {
       timer.onWork();
     }
     return next;
   }
 
-  private Behavior<Command> onTick() {
+  private Behavior<Input> onTick() {
     timer.onTick();
-    Behavior<Command> next = tick();
+    Behavior<Input> next = tick();
     if (!duties.needTicks()) {
       timer.restFor(world.settings.heartbeat().minusNanos(world.now() - beatAt));
     }
     return next;
   }
 
-  private Behavior<Command> take(ToChunkServer message) {
+  private Behavior<Input> take(ToChunkServer message) {
     if (message instanceof MasterAt found) {
       if (found.master().equals(world.master)) {
         return this;
@@ -114,23 +113,23 @@ abstract class State extends AbstractBehavior<Command> {
     return life == world.life && world.master != null && master.node().equals(world.master.node());
   }
 
-  Behavior<Command> registered() {
+  Behavior<Input> registered() {
     return this;
   }
 
   /** The master does not know this life. */
-  Behavior<Command> unknown() {
+  Behavior<Input> unknown() {
     return new Registering(this).begin();
   }
 
   void heartbeatAnswered() {}
 
-  private Behavior<Command> goOn(Continue next) {
+  private Behavior<Input> goOn(Continue next) {
     next.with().run();
     return this;
   }
 
-  Behavior<Command> tick() {
+  Behavior<Input> tick() {
     duties.tick();
     if (world.mustRegister) {
       world.mustRegister = false;
@@ -157,7 +156,7 @@ abstract class State extends AbstractBehavior<Command> {
     watcher.accept(duties.status(state()));
   }
 
-  Behavior<Command> drain(Drain drain) {
+  Behavior<Input> drain(Drain drain) {
     world.awaitingDrain.add(drain.replyTo());
     return new Draining(this).begin();
   }

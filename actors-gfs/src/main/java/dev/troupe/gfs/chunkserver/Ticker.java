@@ -1,6 +1,5 @@
 package dev.troupe.gfs.chunkserver;
 
-import dev.troupe.gfs.ChunkServer.Command;
 import dev.troupe.gfs.chunkserver.Input.Timer;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -10,10 +9,10 @@ final class Ticker {
 
   private static final Duration TICK = Duration.ofMillis(100);
 
-  private final TimerScheduler<Command> timers;
+  private final TimerScheduler<Input> timers;
   private boolean resting;
 
-  Ticker(TimerScheduler<Command> timers) {
+  Ticker(TimerScheduler<Input> timers) {
     this.timers = timers;
     timers.startTimerWithFixedDelay(Timer.TICK, TICK);
   }

@@ -2,7 +2,6 @@ package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
@@ -38,7 +37,7 @@ final class Commands {
   record BeginDraft(long session, String path, WriteOptions options, boolean mayPack)
       implements GfsClient.Internal {}
 
-  /** See {@link Gfs#truncate}. */
+  /** See {@code Gfs.truncate}. */
   record Truncate(String path, long length, ActorRef<StatusReply<FileStatus>> replyTo)
       implements GfsClient.Internal {}
 
@@ -60,7 +59,7 @@ final class Commands {
   /** The next read of this chunk asks the master where it is. */
   record ForgetPlace(ReadPlaces.Chunk chunk) implements GfsClient.Internal {}
 
-  /** See {@link Gfs#ownReplica}; the replica must have so many bytes. */
+  /** See {@code Gfs.ownReplica}; the replica must have so many bytes. */
   record AskOwnReplica(
       ChunkPlace place, long length, Consumer<StatusReply<Optional<LocalReplica>>> replyTo)
       implements GfsClient.Internal {}

@@ -59,7 +59,7 @@ public final class Streams extends Names {
     this.client = new Asks(system, world);
     this.reads = new Reads(client);
     this.writes = new Writes(client);
-    this.objects = new ObjectClient(system, this, writes, world.settings().renewDraft());
+    this.objects = new ObjectClient(system, reads::read, writes, world.settings().renewDraft());
   }
 
   @Override

@@ -1,10 +1,10 @@
 package dev.troupe.gfs.compaction;
 
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.Master;
 import dev.troupe.gfs.client.Compaction;
 import dev.troupe.gfs.common.PackContent;
 import dev.troupe.gfs.master.metadata.Metadata;
@@ -48,7 +48,7 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
   /** Packs that are considered together. */
   private static final int PART = 500;
 
-  private final Master.Setup setup;
+  private final Setup setup;
   private final Address master;
   private final SplittableRandom random;
   private final TableSweep sweep = new TableSweep(PART);
@@ -65,7 +65,7 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
   private long restsUntilNanos;
 
   private Compactor(
-      ActorContext<Command> context, Master.Setup setup, Address master, SplittableRandom random) {
+      ActorContext<Command> context, Setup setup, Address master, SplittableRandom random) {
     super(context);
     this.setup = setup;
     this.master = master;
@@ -74,7 +74,7 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
   }
 
   /** Call it only while the master is idle, because it draws from the master's random numbers. */
-  public static Behavior<Command> create(Master.Setup setup, Address master) {
+  public static Behavior<Command> create(Setup setup, Address master) {
     SplittableRandom random = new SplittableRandom(setup.random().nextLong());
     return Behaviors.supervise(
             Behaviors.<Command>setup(context -> new Compactor(context, setup, master, random)))

@@ -6,7 +6,6 @@ import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.ToMaster;
 import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.Master;
 import dev.troupe.gfs.MasterCommand;
 import dev.troupe.gfs.MasterCommand.Heard;
 import dev.troupe.gfs.MasterStatus;
@@ -18,7 +17,6 @@ import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.gfs.master.log.Standby.CaughtUp;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.net.Address;
-import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -53,6 +51,16 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
   /** The master has saved a snapshot, at which a replay can begin. */
   public record Marked(LogPosition position) implements MasterCommand {}
 
+  /** Starts the master as a child that the queue watches. */
+  public interface Starter {
+    Life start(Setup setup, ActorContext<MasterCommand> queue, Address self, LogPosition position);
+  }
+
+  /** The master, from one start until it fails. */
+  public interface Life {
+    void take(List<ToMaster> batch, boolean tick);
+  }
+
   private enum Tick implements MasterCommand {
     INSTANCE
   }
@@ -64,10 +72,11 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
   /** Before a master that has failed begins again: its journal may need room or time. */
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  private final Master.Setup setup;
+  private final Setup setup;
   private final GfsSettings settings;
   private final Network network;
   private final ActorRef<Standby.Command> standby;
+  private final Starter starter;
   private final ActorRef<Object> checkpoints;
   private final TimerScheduler<MasterCommand> timers;
   private final Address self;
@@ -76,7 +85,7 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
   private final ArrayDeque<ToMaster> news = new ArrayDeque<>();
 
   private final ArrayDeque<MasterRequest> requests = new ArrayDeque<>();
-  private ActorRef<Master.Batch> master;
+  private Life master;
 
   /** Null until there is a pack. */
   private ActorRef<Compactor.Command> compactor;
@@ -91,13 +100,14 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
   private BatchQueue(
       ActorContext<MasterCommand> context,
       TimerScheduler<MasterCommand> timers,
-      Master.Setup setup,
-      ActorRef<Standby.Command> standby) {
+      Setup setup,
+      ActorRef<Standby.Command> standby, Starter starter) {
     super(context);
     this.setup = setup;
     this.settings = setup.settings();
     this.network = setup.network();
     this.standby = standby;
+    this.starter = starter;
     this.timers = timers;
     this.checkpoints = context.spawn(CheckpointWriter.create(settings), "checkpoints");
     this.self =
@@ -108,16 +118,13 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
   }
 
   public static Behavior<MasterCommand> create(
-      Master.Setup setup, ActorRef<Standby.Command> standby) {
+      Setup setup, ActorRef<Standby.Command> standby, Starter starter) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new BatchQueue(context, timers, setup, standby)));
+        context -> Behaviors.withTimers(timers -> new BatchQueue(context, timers, setup, standby, starter)));
   }
 
   private Behavior<MasterCommand> onCaughtUp(CaughtUp read) {
-    MastersJournal journal = MastersJournal.of(getContext().getSystem());
-    Master next = new Master(setup, journal, self, getContext().getSelf(), read.position());
-    master = getContext().spawnAnonymous(next.behavior());
-    getContext().watch(master);
+    master = starter.start(setup, getContext(), self, read.position());
     return this;
   }
 
@@ -205,7 +212,7 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
     List<ToMaster> batch = new ArrayList<>();
     move(news, batch);
     move(requests, batch);
-    master.tell(new Master.Batch(batch, tick));
+    master.take(batch, tick);
     tick = false;
     ready = false;
   }

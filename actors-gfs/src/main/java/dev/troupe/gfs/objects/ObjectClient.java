@@ -2,7 +2,6 @@ package dev.troupe.gfs.objects;
 
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
@@ -36,7 +35,7 @@ import org.apache.pekko.util.ByteString;
  */
 @InternalApi
 public final class ObjectClient implements ObjectStore {
-  /** The calls of GFS' client that {@link Gfs} does not show. */
+  /** The calls of GFS' client that {@code Gfs} does not show. */
   public interface Calls {
     /** Asks until the master answers; a refusal fails with a {@link GfsException}. */
     CompletionStage<Answer> ask(String path, BiFunction<Address, Long, MasterRequest> request);
@@ -46,6 +45,11 @@ public final class ObjectClient implements ObjectStore {
 
     /** Writes a draft of one piece. */
     CompletionStage<FileStatus> draft(String path, byte[] piece);
+  }
+
+  /** Reads a part of a plain file. */
+  public interface Reader {
+    Source<ByteString, NotUsed> read(FileStatus file, long offset, long length);
   }
 
   private record Target(
@@ -60,7 +64,7 @@ public final class ObjectClient implements ObjectStore {
   }
 
   private final ActorSystem<?> system;
-  private final Gfs gfs;
+  private final Reader reader;
   private final Calls calls;
   private final Duration renewal;
 
@@ -70,9 +74,9 @@ public final class ObjectClient implements ObjectStore {
   /**
    * @param renewal how often the master hears that an object is still being read
    */
-  public ObjectClient(ActorSystem<?> system, Gfs gfs, Calls calls, Duration renewal) {
+  public ObjectClient(ActorSystem<?> system, Reader reader, Calls calls, Duration renewal) {
     this.system = system;
-    this.gfs = gfs;
+    this.reader = reader;
     this.calls = calls;
     this.renewal = renewal;
   }
@@ -103,7 +107,7 @@ public final class ObjectClient implements ObjectStore {
     if (file.kind() == FileKind.FOLDER) {
       return Source.empty();
     }
-    return gfs.read(file, offset, length).via(keeping(object));
+    return reader.read(file, offset, length).via(keeping(object));
   }
 
   @Override
@@ -169,7 +173,7 @@ public final class ObjectClient implements ObjectStore {
     return publishOrDrop(
         target,
         Source.from(files)
-            .flatMapConcat(file -> gfs.read(file, 0, file.length()))
+            .flatMapConcat(file -> reader.read(file, 0, file.length()))
             .mapError(
                 GfsException.class,
                 why -> why.why() == Refusal.NOT_FOUND ? ObjectRules.sourceChanged() : why)

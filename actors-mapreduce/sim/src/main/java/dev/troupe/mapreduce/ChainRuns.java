@@ -89,7 +89,7 @@ final class ChainRuns {
     if (!byOutput.computeIfAbsent(chain.outputFolder(), first -> chain).equals(chain)) {
       sim.found(Rule.EFFECT_ONCE, chain + " has not joined the chain with its key");
     } else if (chain.phase() == JobPhase.FAILED
-        && !(killed && chain.error().equals(JobRegistry.KILLED))) {
+        && !(killed && chain.error().equals(JobStatus.KILLED))) {
       sim.found(Rule.CHAIN_ENDS, chain.job() + " has failed: " + chain.error());
     }
   }

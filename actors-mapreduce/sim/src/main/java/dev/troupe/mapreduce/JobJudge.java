@@ -163,7 +163,7 @@ final class JobJudge {
     if (published.contains(job.id())) {
       sim.found(Rule.TRUE_STATUS, "there is an output, but " + status);
     }
-    boolean killed = job.kind() == JobKind.KILLED && status.error().equals(JobRegistry.KILLED);
+    boolean killed = job.kind() == JobKind.KILLED && status.error().equals(JobStatus.KILLED);
     if (!killed && !isByItsOwnCode(job, status.error()) && !isByADisk(job, status.error())) {
       sim.found(Rule.OWN_TRACE, "%s: %s".formatted(job.kind(), status.error()));
     }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.MapReduceMessage.FetchOutputs;
 import dev.troupe.mapreduce.MapReduceMessage.OutputBatch;
@@ -22,10 +23,10 @@ record OldWorker(Network network, int format) implements Network {
   /** Whether fd3f04f6 could read the message, and would do the right thing. */
   static boolean understands(KryoMessage message) {
     if (message instanceof RunMap map) {
-      return map.format() == 0 && !JobFormat.needsCurrent(map.spec());
+      return map.format() == 0 && !JobFormatRules.needsCurrent(map.spec());
     }
     if (message instanceof RunReduce reduce) {
-      return reduce.format() == 0 && !JobFormat.needsCurrent(reduce.spec());
+      return reduce.format() == 0 && !JobFormatRules.needsCurrent(reduce.spec());
     }
     return !(message instanceof OutputsAt
         || message instanceof FetchOutputs

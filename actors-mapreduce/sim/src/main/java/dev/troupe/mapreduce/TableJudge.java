@@ -111,7 +111,7 @@ final class TableJudge {
     ended.add(run.id());
     if (status.phase() == JobPhase.FAILED) {
       boolean good =
-          status.error().equals(JobRegistry.KILLED)
+          status.error().equals(JobStatus.KILLED)
               || isConflict(run, status.error())
               || isOutdated(run, status.error());
       if (!good || committed.contains(run.id())) {

@@ -88,7 +88,7 @@ class JobEndsTest {
                     .thenCompose(seen -> client.kill("job"))
                     .thenCompose(killed -> ended);
               });
-      assertThat(end.error()).isEqualTo(JobRegistry.KILLED);
+      assertThat(end.error()).isEqualTo(JobStatus.KILLED);
       assertThat(jobs.world.sim.now()).isLessThan(Duration.ofSeconds(10));
     }
   }
@@ -228,7 +228,7 @@ class JobEndsTest {
       jobs.ask(client -> client.kill("job"));
       JobStatus end = jobs.awaitEnd("job", LIMIT);
       assertThat(end.phase()).isEqualTo(JobPhase.FAILED);
-      assertThat(end.error()).isEqualTo(JobRegistry.KILLED);
+      assertThat(end.error()).isEqualTo(JobStatus.KILLED);
       jobs.world.sim.runFor(Duration.ofSeconds(10));
       assertThat(jobs.paths()).containsExactly("/text");
       assertThat(onDisks()).isEmpty();

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.commit;
 
+import java.util.Locale;
+import dev.troupe.mapreduce.api.Steps;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
@@ -16,6 +18,19 @@ public final class PartNames {
       Pattern.compile("part-[mr]-\\d+-([0-9a-f]{12})(?:-(\\d{1,9}))?(?:\\.\\w+)*");
 
   private PartNames() {}
+
+  public static String ofMap(int task) {
+    return String.format(Locale.ROOT, "part-m-%05d", task);
+  }
+
+  public static String ofReduce(int task) {
+    return String.format(Locale.ROOT, "part-r-%05d", task);
+  }
+
+  /** The path of the whole output of a step with one reduce task. */
+  public static String onlyPart(Steps.Step step) {
+    return step.folder() + "/" + ofReduce(0);
+  }
 
   private static Matcher matcher(String path) {
     return TAGGED.matcher(path.substring(path.lastIndexOf('/') + 1));

@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.coordinator;
 
+import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.AttemptOutcome;
 import dev.troupe.mapreduce.JobFilesException;
-import dev.troupe.mapreduce.JobRegistry;
 import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
 import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
 import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
@@ -411,7 +411,7 @@ public final class Coordinator
   }
 
   private Effect<OfCoordinator, JobState> onKill(Running state, Kill kill) {
-    return finish(state, JobRegistry.KILLED);
+    return finish(state, JobStatus.KILLED);
   }
 
   private Effect<OfCoordinator, JobState> finish(Running state, String error) {

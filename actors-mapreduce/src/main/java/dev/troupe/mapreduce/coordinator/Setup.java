@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.coordinator;
 
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceSettings;
@@ -47,9 +48,9 @@ public record Setup(
   }
 
   int leastWorkerFormat() {
-    if (JobFormat.needsTables(spec)) {
+    if (JobFormatRules.needsTables(spec)) {
       return JobFormat.TABLES;
     }
-    return JobFormat.needsNewest(spec) ? JobFormat.PIPELINES : format;
+    return JobFormatRules.needsNewest(spec) ? JobFormat.PIPELINES : format;
   }
 }

@@ -1,9 +1,8 @@
 package dev.troupe.mapreduce.leftover;
 
+import java.util.function.Function;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobPaths;
-import dev.troupe.mapreduce.JobRegistry;
-import dev.troupe.mapreduce.JobRegistry.Cleaning;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.chain.ChainJob;
@@ -18,7 +17,7 @@ import org.apache.pekko.annotation.InternalApi;
 
 /** Deletes the folders of ended jobs and of killed commands. It runs in the registry's actor. */
 @InternalApi
-public final class Cleaner {
+public final class Cleaner<C> {
 
   /** Its messages to itself, which the registry hands back. */
   public sealed interface Step {}
@@ -34,27 +33,30 @@ public final class Cleaner {
   /** When each folder has last changed; null if the file system has not told. */
   private record Swept(SortedMap<String, Long> changes) implements Step {}
 
-  private final ActorContext<JobRegistry.Command> registry;
-  private final TimerScheduler<JobRegistry.Command> timers;
+  private final ActorContext<C> registry;
+  private final TimerScheduler<C> timers;
+  private final Function<Step, C> asCommand;
   private final JobFiles files;
   private final FolderSweep sweep;
   private final Duration againAfter;
   private final Predicate<String> isPlanning;
 
   /**
-   * For one registry.
+   * For one registry, whose commands are of the type {@code C}.
    *
    * @param isPlanning whether a job that the state does not have yet is being planned
    */
   public Cleaner(
-      ActorContext<JobRegistry.Command> registry,
-      TimerScheduler<JobRegistry.Command> timers,
+      ActorContext<C> registry,
+      TimerScheduler<C> timers,
+      Function<Step, C> asCommand,
       MapReduceSettings settings,
       NodeClock clock,
       JobFiles files,
       Predicate<String> isPlanning) {
     this.registry = registry;
     this.timers = timers;
+    this.asCommand = asCommand;
     this.files = files;
     this.sweep = new FolderSweep(files, clock, settings.limits().abandonedAfter());
     this.againAfter = settings.workerTimeout();
@@ -63,12 +65,12 @@ public final class Cleaner {
 
   /** Looks for what ended jobs have left behind. */
   public void tidyUp() {
-    registry.getSelf().tell(new Cleaning(Look.FOR_ENDED));
+    registry.getSelf().tell(asCommand.apply(Look.FOR_ENDED));
   }
 
   /** Begins to look regularly for what killed commands have left behind. */
   public void sweepLater() {
-    timers.startSingleTimer(new Cleaning(Look.FOR_ABANDONED), FolderSweep.INTERVAL);
+    timers.startSingleTimer(asCommand.apply(Look.FOR_ABANDONED), FolderSweep.INTERVAL);
   }
 
   public void take(RegistryState state, Step step) {
@@ -78,9 +80,9 @@ public final class Cleaner {
       onSwept(state, swept);
     } else if (step == Look.FOR_ENDED) {
       registry.pipeToSelf(
-          files.names(JobPaths.ROOT), (names, failure) -> new Cleaning(new Found(names)));
+          files.names(JobPaths.ROOT), (names, failure) -> asCommand.apply(new Found(names)));
     } else {
-      registry.pipeToSelf(sweep.look(), (changes, failure) -> new Cleaning(new Swept(changes)));
+      registry.pipeToSelf(sweep.look(), (changes, failure) -> asCommand.apply(new Swept(changes)));
     }
   }
 
@@ -95,7 +97,7 @@ public final class Cleaner {
                 .toList();
     left.forEach(job -> files.delete(JobPaths.folder(job)));
     if (found.names() == null || !left.isEmpty()) {
-      registry.scheduleOnce(againAfter, registry.getSelf(), new Cleaning(Look.FOR_ENDED));
+      registry.scheduleOnce(againAfter, registry.getSelf(), asCommand.apply(Look.FOR_ENDED));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.registry;
 
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -63,10 +64,10 @@ public final class AcceptedJobs {
    */
   static JobAccepted of(
       String job, JobSpec spec, List<Split> splits, long millis, boolean allCurrent) {
-    boolean newest = JobFormat.needsNewest(spec) || JobOwner.of(job).isPresent();
+    boolean newest = JobFormatRules.needsNewest(spec) || JobOwner.of(job).isPresent();
     if (allCurrent
         || newest
-        || JobFormat.needsCurrent(spec)
+        || JobFormatRules.needsCurrent(spec)
         || splits.size() > MOST_PLAIN_SPLITS
         || bytes(splits) > MOST_PLAIN_BYTES
         || (long) splits.size() * spec.reducers() > MOST_LENGTHS) {

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.registry;
 
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobFingerprint;
@@ -247,7 +248,7 @@ public final class Admission {
     if (LoggedFiles.areIn(plan.spec()) && workers.allLack(JobFormat.PIPELINES)) {
       return new Refuse(false, "Delta Lake needs a newer version of Troupe on the workers");
     }
-    if (JobFormat.needsTables(plan.spec()) && workers.allLack(JobFormat.TABLES)) {
+    if (JobFormatRules.needsTables(plan.spec()) && workers.allLack(JobFormat.TABLES)) {
       return new Refuse(false, JobFormat.TABLES_NEED_UPGRADE);
     }
     String output = plan.spec().outputFolder();

@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.registry;
 
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobPhase;
-import dev.troupe.mapreduce.JobRegistry;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceActors;
 import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
@@ -95,7 +94,7 @@ public final class Chains {
 
   /** Does nothing once the chain commits, because its output may be in place. */
   public List<OfRegistry> kill(RegistryState state, RegisteredChain chain) {
-    return chain.commits() ? List.of() : fail(state, chain, JobRegistry.KILLED);
+    return chain.commits() ? List.of() : fail(state, chain, JobStatus.KILLED);
   }
 
   private List<OfRegistry> fail(RegistryState state, RegisteredChain chain, String why) {

@@ -1,9 +1,10 @@
 package dev.troupe.mapreduce.registry;
 
+import java.util.function.Function;
+import java.util.function.BiFunction;
 import dev.troupe.mapreduce.AttemptReport;
 import dev.troupe.mapreduce.AttemptState;
 import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobRegistry;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
@@ -32,15 +33,25 @@ import org.apache.pekko.annotation.InternalApi;
 
 /** The registry's children: a coordinator for each running job, and the history that they share. */
 @InternalApi
-public final class Coordinators {
+public final class Coordinators<C> {
 
-  private final ActorContext<JobRegistry.Command> registry;
+  /**
+   * How the registry hears of its coordinators, by commands of its type {@code C}.
+   *
+   * @param statuses is told by each coordinator how its job stands
+   */
+  public record Commands<C>(
+      ActorRef<JobStatus> statuses,
+      Function<Offer, C> declined,
+      BiFunction<Integer, ActorRef<Coordinator.Command>, C> stopped) {}
+
+  private final ActorContext<C> registry;
   private final MapReduceSettings settings;
   private final NodeClock clock;
   private final Network network;
   private final JobFiles files;
   private final KnownWorkers workers;
-  private final ActorRef<JobStatus> statuses;
+  private final Commands<C> commands;
   private final Map<Integer, ActorRef<Coordinator.Command>> byNumber = new TreeMap<>();
   private final Map<String, ActorRef<Coordinator.Command>> byJob = new TreeMap<>();
   private final SlotAllocator allocator;
@@ -49,24 +60,21 @@ public final class Coordinators {
   private int spawned;
   private long nextPreemption;
 
-  /**
-   * @param statuses is told by each coordinator how its job stands
-   */
   public Coordinators(
-      ActorContext<JobRegistry.Command> registry,
+      ActorContext<C> registry,
+      Commands<C> commands,
       MapReduceSettings settings,
       NodeClock clock,
       Network network,
       JobFiles files,
-      KnownWorkers workers,
-      ActorRef<JobStatus> statuses) {
+      KnownWorkers workers) {
     this.registry = registry;
     this.settings = settings;
     this.clock = clock;
     this.network = network;
     this.files = files;
     this.workers = workers;
-    this.statuses = statuses;
+    this.commands = commands;
     this.allocator = new SlotAllocator(settings.heartbeatInterval(), settings.workerTimeout());
     this.preemption = new Preemption(settings.limits().preemptAfter());
     this.nextPreemption = clock.monotonicNanos();
@@ -92,7 +100,7 @@ public final class Coordinators {
   }
 
   private ActorRef<Coordinator.Command> spawn(int number, JobAccepted job) {
-    ActorRef<JobRegistry.Command> self = registry.getSelf();
+    ActorRef<C> self = registry.getSelf();
     Setup setup =
         new Setup(
             number,
@@ -105,12 +113,12 @@ public final class Coordinators {
             clock,
             network,
             files.forJob(job.job()),
-            statuses,
+            commands.statuses(),
             AttemptHistory.listener(history, clock),
-            offer -> self.tell(new JobRegistry.Declined(offer)));
+            offer -> self.tell(commands.declined().apply(offer)));
     ActorRef<Coordinator.Command> coordinator =
         registry.spawn(Coordinator.create(setup), "coordinator-" + number + "-" + spawned++);
-    registry.watchWith(coordinator, new JobRegistry.CoordinatorStopped(number, coordinator));
+    registry.watchWith(coordinator, commands.stopped().apply(number, coordinator));
     // The job need not wait for the workers' next reports.
     workers
         .heardWithin(settings.heartbeatInterval().multipliedBy(2))
@@ -194,10 +202,10 @@ public final class Coordinators {
   }
 
   /** Whether its journal is free for another writer: not if it has one already, after a restart. */
-  public boolean forget(JobRegistry.CoordinatorStopped stopped) {
-    byJob.values().remove(stopped.coordinator());
+  public boolean forget(int number, ActorRef<Coordinator.Command> stopped) {
+    byJob.values().remove(stopped);
     share();
-    return byNumber.remove(stopped.number(), stopped.coordinator());
+    return byNumber.remove(number, stopped);
   }
 
   /**

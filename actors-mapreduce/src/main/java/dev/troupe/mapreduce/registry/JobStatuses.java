@@ -1,7 +1,6 @@
 package dev.troupe.mapreduce.registry;
 
 import dev.troupe.mapreduce.JobPhase;
-import dev.troupe.mapreduce.JobRegistry;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
@@ -69,7 +68,7 @@ public final class JobStatuses {
         0,
         0,
         InputNotes.counters(accepted.spec(), new TreeMap<>()),
-        phase == JobPhase.FAILED ? JobRegistry.KILLED : "",
+        phase == JobPhase.FAILED ? JobStatus.KILLED : "",
         accepted.millis(),
         endedMillis);
   }

@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.storage;
 
+import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
-import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
@@ -23,6 +23,9 @@ import org.apache.pekko.util.ByteString;
 @InternalApi
 public record GfsSplits(Gfs gfs) {
 
+  /** A file is read so far beyond a split at first: longer than most records are. */
+  private static final long BEYOND = 4 << 10;
+
   /** The file as it is now, which may be longer. */
   public CompletionStage<FileStatus> stat(Split split) {
     return split.fileId() == 0
@@ -38,6 +41,21 @@ public record GfsSplits(Gfs gfs) {
     }
     return from(
         split, file -> gfs.read(file, offset, Math.min(length, split.fileLength() - offset)));
+  }
+
+  /** What the cut takes from this offset on. */
+  public Source<ByteString, NotUsed> taken(Split split, SplitCut cut, long from) {
+    long beyond = Math.min(split.fileLength(), split.end() + BEYOND);
+    return read(split, from, beyond - from)
+        .concatLazy(
+            Source.lazySource(() -> read(split, beyond, split.fileLength() - beyond)))
+        .takeWhile(bytes -> !cut.isComplete())
+        .map(
+            bytes -> {
+              byte[] array = bytes.toArrayUnsafe();
+              return bytes.take(cut.take(array, 0, array.length));
+            })
+        .takeWhile(bytes -> !cut.isComplete(), true);
   }
 
   /** The ranges that the cut chooses, as a task's input has them. */
@@ -78,7 +96,7 @@ public record GfsSplits(Gfs gfs) {
   }
 
   private static Throwable explained(Split split, Throwable failure) {
-    return GfsJobFiles.isMissing(failure)
+    return GfsFailures.isMissing(failure)
         ? new JobFilesException(
             true,
             split.path()

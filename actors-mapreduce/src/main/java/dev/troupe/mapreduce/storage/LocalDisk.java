@@ -1,5 +1,14 @@
 package dev.troupe.mapreduce.storage;
 
+import dev.troupe.mapreduce.scratch.DeletionCheck;
+import java.nio.file.Path;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.stream.javadsl.FileIO;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.StreamConverters;
+import org.apache.pekko.util.ByteString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -49,5 +58,18 @@ public final class LocalDisk {
           act.run();
           return Done.getInstance();
         });
+  }
+
+  /**
+   * Not with {@code FileIO.toPath}, which drops the rest of a piece that a full disk cuts short.
+   */
+  public static CompletionStage<Done> write(
+      Source<ByteString, NotUsed> bytes, Path to, ActorSystem<?> system) {
+    return bytes
+        .watchTermination(Keep.right())
+        .toMat(
+            StreamConverters.fromOutputStream(() -> DeletionCheck.newOutputStream(to)),
+            (read, written) -> written.thenCompose(result -> read))
+        .run(system);
   }
 }

@@ -5,7 +5,6 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.WriteOptions;
-import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.ReduceResult;
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * whole file through {@link JobFiles}, which names what is wrong.
  */
 @InternalApi
-public record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk disk) {
+public record ShortCircuit(Gfs gfs, ActorSystem<?> system, LocalDisk disk) {
 
   public static final CompletionStage<Boolean> NOT_TAKEN = CompletableFuture.completedStage(false);
 
@@ -74,10 +73,8 @@ public record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, Lo
                 return NOT_TAKEN;
               }
               ReplicaRange range = new ReplicaRange(before, replica.get(), offset, end - start);
-              return files
-                  .toFile(
-                      gfs.read(file, cut.from(), before).concat(files.taken(split, cut, end)),
-                      input)
+              var rest = new GfsSplits(gfs).taken(split, cut, end);
+              return LocalDisk.write(gfs.read(file, cut.from(), before).concat(rest), input, system)
                   .thenCompose(done -> disk.run(() -> range.addTo(input)))
                   .thenApply(done -> true);
             });

@@ -1,11 +1,5 @@
 package dev.troupe.mapreduce.task;
 
-import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.commit.TableWrite;
-import dev.troupe.mapreduce.task.input.InputKinds;
-import dev.troupe.mapreduce.task.input.InputParameters;
-import dev.troupe.mapreduce.task.input.Packing;
-import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Tells apart the workers, and the jobs, of a cluster in which two releases run side by side. */
@@ -46,27 +40,4 @@ public final class JobFormat {
 
   private JobFormat() {}
 
-  /** Whether only workers that report {@link #TABLES} may run the planned job. */
-  public static boolean needsTables(JobSpec job) {
-    return job.parameters().keySet().stream().anyMatch(name -> name.endsWith(NEEDS_TABLES));
-  }
-
-  /** Whether the planned job needs the format {@link #PIPELINES}: 60466c04 would run it wrongly. */
-  public static boolean needsNewest(JobSpec job) {
-    return PipelineStage.is(job) || TableWrite.isAskedBy(job) || LoggedFiles.areIn(job);
-  }
-
-  /** Whether a worker of fd3f04f6 would run the job wrongly, or not at all. */
-  public static boolean needsCurrent(JobSpec job) {
-    try {
-      // A client of fd3f04f6 passes on parameters without knowing what they need.
-      return job.parameters().containsKey(NEEDS)
-          || job.isMapOnly()
-          || job.parameters().containsKey(InputParameters.MALFORMED)
-          || InputKinds.of(job) != job.input()
-          || Packing.isAskedFor(job);
-    } catch (IllegalArgumentException wrongParameter) {
-      return true; // this release says what is wrong with it
-    }
-  }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task;
 
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -244,7 +244,7 @@ public final class LocalRunner {
   private void keep(MapResult result, Path parts) throws IOException {
     Path file = folder.resolve("map-" + maps);
     if (job.isMapOnly()) {
-      Path part = part(parts, String.format(Locale.ROOT, "part-m-%05d", maps));
+      Path part = part(parts, PartNames.ofMap(maps));
       keepPart(result.output(), result.counters(), part);
     } else {
       move(result.output(), file);
@@ -302,7 +302,7 @@ public final class LocalRunner {
 
   /** The name of an output file. */
   public static String partName(int partition) {
-    return String.format(Locale.ROOT, "part-r-%05d", partition);
+    return PartNames.ofReduce(partition);
   }
 
   private MapResult mapUnchanged(JobSpec ofInput, Split split) throws IOException, TaskFailure {

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.upkeep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -188,7 +188,7 @@ final class FileRewriter {
             return;
           }
           // The parts of an upsert's own rows are those of map tasks.
-          String name = String.format(Locale.ROOT, "/part-r-%05d.parquet", written++);
+          String name = "/" + PartNames.ofReduce(written++) + ".parquet";
           Tables.await(files.move(part.path(), staged + folderOf(part, folders) + name, false));
         });
     return written;

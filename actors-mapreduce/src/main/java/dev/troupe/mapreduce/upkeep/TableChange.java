@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.upkeep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
@@ -16,7 +17,6 @@ import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.filter.RowFilter;
@@ -160,18 +160,16 @@ public abstract class TableChange implements Chain {
     return all;
   }
 
-  static String outputOf(Steps.Step step) {
-    return step.folder() + "/" + LocalRunner.partName(0);
-  }
+
 
   /** The files in which a {@link FindRows} has found rows, with their numbers. */
   Map<File, Long> found(Steps.Step search) {
-    long length = Tables.await(files.inputs(List.of(outputOf(search)))).get(0).length();
+    long length = Tables.await(files.inputs(List.of(PartNames.onlyPart(search)))).get(0).length();
     Map<String, Long> counts =
         FindRows.parse(
             length == 0
                 ? new byte[0]
-                : Tables.await(files.head(outputOf(search), Math.toIntExact(length))));
+                : Tables.await(files.head(PartNames.onlyPart(search), Math.toIntExact(length))));
     Map<File, Long> found = new LinkedHashMap<>();
     table.files().stream()
         .filter(file -> counts.containsKey(file.path()))
@@ -315,7 +313,7 @@ public abstract class TableChange implements Chain {
               new SortKeys(),
               List.of(staged),
               ofSearch(chain, SortKeys.class, key, LoggedFiles.mappedIn(staged, mapping)));
-      Map<String, String> match = Map.of(SideFiles.PREFIX + RowMatch.KEYS, outputOf(keys));
+      Map<String, String> match = Map.of(SideFiles.PREFIX + RowMatch.KEYS, PartNames.onlyPart(keys));
       Map<File, Long> found =
           found(
               chain.runWith(

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.worker;
 
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.mapreduce.GfsJobFiles;
@@ -106,7 +107,7 @@ final class AttemptWork {
     if (format == JobFormat.CURRENT) {
       return spec;
     }
-    if (JobFormat.needsCurrent(spec)) {
+    if (JobFormatRules.needsCurrent(spec)) {
       throw new InvalidJobException(JobFormat.NEEDS_UPGRADE);
     }
     return FormerRules.on(spec);

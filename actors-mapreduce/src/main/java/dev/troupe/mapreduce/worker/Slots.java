@@ -1,5 +1,8 @@
 package dev.troupe.mapreduce.worker;
 
+import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.concurrent.CompletionStage;
 import dev.troupe.mapreduce.AttemptReport;
 import dev.troupe.mapreduce.AttemptState;
 import dev.troupe.mapreduce.MapReduceActors;
@@ -10,8 +13,6 @@ import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.MapReduceMessage.Settle;
 import dev.troupe.mapreduce.MapReduceMessage.ToWorker;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
-import dev.troupe.mapreduce.Worker;
-import dev.troupe.mapreduce.Worker.Command;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.owner.JobOwner;
@@ -30,17 +31,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -52,22 +46,19 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class Slots {
 
-  private record FromNetwork(ToWorker message) implements Worker.Internal {}
-
-  private record Restarted(Found found, Throwable failure) implements Worker.Internal {}
-
   /** The jobs and map outputs that are on the disk after a restart. */
-  private record Found(List<String> jobs, List<AttemptId> outputs) {}
+  public record Found(List<String> jobs, List<AttemptId> outputs) {}
 
-  private record Stands(AttemptReport report) implements Worker.Internal {}
-
-  private record Gone(String attempt) implements Worker.Internal {}
-
-  private record RoomChanged(RoomWatch.News news) implements Worker.Internal {}
-
-  private enum Heartbeat implements Worker.Internal {
-    INSTANCE
-  }
+  /**
+   * The ways into the worker's mailbox.
+   *
+   * @param watch has the end of an attempt's actor reported, with the attempt's id
+   */
+  public record Mailbox(
+      ActorRef<AttemptReport> reports,
+      ActorRef<ToWorker> network,
+      Consumer<RoomWatch.News> room,
+      BiConsumer<ActorRef<?>, String> watch) {}
 
   /** An attempt that this worker has. */
   private static final class Running {
@@ -107,7 +98,7 @@ public final class Slots {
     }
   }
 
-  private final ActorContext<Command> context;
+  private final ActorContext<?> context;
   private final WorkerSetup setup;
   private final Folder folder;
   private final LocalDisk disk;
@@ -117,7 +108,7 @@ public final class Slots {
   private final RoomWatch watch;
   private final Address self;
   private final long life;
-  private final ActorRef<AttemptReport> reports;
+  private final Mailbox mailbox;
   private final ActorRef<MapOutputs.Command> outputs;
   private final SortedMap<String, Running> attempts = new TreeMap<>();
 
@@ -129,8 +120,8 @@ public final class Slots {
   private long begun;
   private long failed;
 
-  private Slots(
-      ActorContext<Command> context, WorkerSetup setup, RoomWatch.Starter starter, Found found) {
+  public Slots(
+      ActorContext<?> context, Mailbox mailbox, WorkerSetup setup, RoomWatch.Starter starter, Found found) {
     this.context = context;
     this.setup = setup;
     this.folder = new Folder(setup.folder());
@@ -138,98 +129,36 @@ public final class Slots {
     this.jars = new JobJars(setup.files(), disk, folder);
     this.pipelines = new KeptPipelines(setup, jars, this::dropFiles);
     this.life = setup.random().nextLong();
-    this.reports = context.messageAdapter(AttemptReport.class, Stands::new);
-    this.self =
-        setup
-            .network()
-            .register(
-                MapReduceActors.WORKER,
-                ToWorker.class,
-                context.messageAdapter(ToWorker.class, FromNetwork::new));
+    this.mailbox = mailbox;
+    this.self = setup.network().register(MapReduceActors.WORKER, ToWorker.class, mailbox.network());
     found.jobs().forEach(job -> jobs.put(job, 0L));
     this.outputs = context.spawn(MapOutputs.create(setup, life, found.outputs()), "outputs");
-    ActorRef<Command> mailbox = context.getSelf();
-    this.watch = starter.start(news -> mailbox.tell(new RoomChanged(news)));
+    this.watch = starter.start(mailbox.room()::accept);
     watch.watch(jobs.keySet());
     tellAll();
   }
 
-  /**
-   * Puts the worker's folder in order, and then becomes the given actor.
-   *
-   * @param actor hands its commands to {@link #receive}
-   */
-  public static Behavior<Command> start(
-      WorkerSetup setup, RoomWatch.Starter starter, Function<Slots, Behavior<Command>> actor) {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(Heartbeat.INSTANCE, setup.settings().heartbeatInterval());
-          return Behaviors.setup(context -> restart(context, setup, starter, actor));
-        });
-  }
-
-  /** Until the disk is in order, the worker is not there. */
-  private static Behavior<Command> restart(
-      ActorContext<Command> context,
-      WorkerSetup setup,
-      RoomWatch.Starter starter,
-      Function<Slots, Behavior<Command>> actor) {
+  /** Puts the worker's folder in order. */
+  public static CompletionStage<Found> restart(WorkerSetup setup) {
     Folder folder = new Folder(setup.folder());
-    context.pipeToSelf(
-        new LocalDisk(setup.io())
-            .get(
-                () -> {
-                  List<String> jobs = folder.restart();
-                  return new Found(jobs, folder.outputs(jobs));
-                }),
-        Restarted::new);
-    return Behaviors.receive(Command.class)
-        .onMessage(
-            Restarted.class, restarted -> actor.apply(open(context, setup, starter, restarted)))
-        .onAnyMessage(early -> Behaviors.same())
-        .build();
+    return new LocalDisk(setup.io())
+        .get(
+            () -> {
+              List<String> jobs = folder.restart();
+              return new Found(jobs, folder.outputs(jobs));
+            });
   }
 
-  private static Slots open(
-      ActorContext<Command> context,
-      WorkerSetup setup,
-      RoomWatch.Starter starter,
-      Restarted restarted) {
-    if (restarted.failure() != null) {
-      throw new IllegalStateException(
-          "the worker cannot use its folder " + setup.folder(), restarted.failure());
-    }
-    return new Slots(context, setup, starter, restarted.found());
-  }
-
-  public ActorContext<Command> context() {
-    return context;
-  }
-
-  public Receive<Command> receive() {
-    return ReceiveBuilder.<Command>create()
-        .onMessage(FromNetwork.class, from -> onMessage(from.message()))
-        .onMessage(Stands.class, stands -> onStands(stands.report()))
-        .onMessage(Gone.class, gone -> onGone(gone.attempt()))
-        .onMessageEquals(Heartbeat.INSTANCE, this::onHeartbeat)
-        .onMessage(RoomChanged.class, changed -> onRoom(changed.news()))
-        .onSignal(PreRestart.class, signal -> closeWatch())
-        .onSignal(PostStop.class, signal -> closeWatch())
-        .build();
-  }
-
-  private Behavior<Command> closeWatch() {
+  public void close() {
     watch.close();
-    return Behaviors.same();
   }
 
-  private Behavior<Command> onMessage(ToWorker message) {
+  public void onMessage(ToWorker message) {
     if (message instanceof ReportSeen seen) {
       onSeen(seen);
     } else if (message instanceof Order order) {
       onOrder(order);
     }
-    return Behaviors.same();
   }
 
   // ---- attempts
@@ -293,8 +222,8 @@ public final class Slots {
     AttemptId id = order.attempt();
     pipelines.begin(order);
     ActorRef<TaskAttempt.Command> attempt =
-        context.spawn(TaskAttempt.create(order, setup, folder, jars, reports), id.toString());
-    context.watchWith(attempt, new Gone(id.toString()));
+        context.spawn(TaskAttempt.create(order, setup, folder, jars, mailbox.reports()), id.toString());
+    mailbox.watch().accept(attempt, id.toString());
     attempts.put(id.toString(), new Running(attempt, order, begun));
     if (jobs.putIfAbsent(id.job(), number) == null) {
       watch.watch(jobs.keySet());
@@ -302,10 +231,10 @@ public final class Slots {
     begun++;
   }
 
-  private Behavior<Command> onStands(AttemptReport report) {
+  public void onStands(AttemptReport report) {
     Running running = attempts.get(report.id().toString());
     if (running == null) {
-      return Behaviors.same();
+      return;
     }
     AttemptReport before = running.report;
     running.report = report;
@@ -318,26 +247,30 @@ public final class Slots {
             || report.fetches() != before.fetches()
             || report.known() != before.known()
             || !report.missing().equals(before.missing());
-    return news ? fillSlots() : Behaviors.same();
+    if (news) {
+      fillSlots();
+    }
   }
 
-  private Behavior<Command> onGone(String attempt) {
+  public void onGone(String attempt) {
     Running gone = attempts.remove(attempt);
     if (!gone.settled) {
       outputs.tell(new MapOutputs.Settled(gone.report.id(), false));
     }
     dropIfEvicted(gone.report.id().job());
-    return gone.runs() ? fillSlots() : Behaviors.same();
+    if (gone.runs()) {
+      fillSlots();
+    }
   }
 
   /** Reduce tasks that have their input come first; coordinators hear of what is left. */
-  private Behavior<Command> fillSlots() {
+  private void fillSlots() {
     while (!queued().isEmpty() && count(Running::usesSlot) < setup.slots()) {
       Running next = nextInTurn(queued());
       next.hasSlot = true;
       next.attempt.tell(TaskAttempt.SlotFree.INSTANCE);
     }
-    return tellAll();
+    tellAll();
   }
 
   private List<Running> queued() {
@@ -352,17 +285,15 @@ public final class Slots {
     return queued.stream().filter(one -> one.owner.equals(first.owner)).findFirst().orElseThrow();
   }
 
-  private Behavior<Command> tellAll() {
+  private void tellAll() {
     tell(List.of());
-    return Behaviors.same();
   }
 
   /** Only an idle worker's report to a registry that knows it may wait for the node's beat. */
-  private Behavior<Command> onHeartbeat() {
+  public void onHeartbeat() {
     Duration quarter = setup.settings().heartbeatInterval().dividedBy(4);
     boolean waits = attempts.isEmpty() && Objects.equals(told, setup.registry().get());
     tell(List.of(), waits ? quarter : Duration.ZERO);
-    return Behaviors.same();
   }
 
   private void tell(List<AttemptId> declined) {
@@ -415,14 +346,14 @@ public final class Slots {
 
   // ---- room on the disk
 
-  private Behavior<Command> onRoom(RoomWatch.News news) {
+  public void onRoom(RoomWatch.News news) {
     if (!(news instanceof RoomWatch.Evicted evicted)) {
       room.take(news);
     } else if (jobs.containsKey(evicted.job())) {
       room.take(news);
       evict(evicted.job());
     }
-    return tellAll();
+    tellAll();
   }
 
   /** Reduce tasks will miss its map output, which is then made elsewhere (§3.3). */

@@ -244,8 +244,8 @@ class InputKindsTest {
         .forEach(
             job -> {
               assertThat(job.input()).isEqualTo(InputKind.TEXT);
-              assertThat(JobFormat.needsCurrent(job)).isTrue();
+              assertThat(JobFormatRules.needsCurrent(job)).isTrue();
             });
-    assertThat(JobFormat.needsCurrent(spec(new Sort(), List.of(folder)))).isFalse();
+    assertThat(JobFormatRules.needsCurrent(spec(new Sort(), List.of(folder)))).isFalse();
   }
 }

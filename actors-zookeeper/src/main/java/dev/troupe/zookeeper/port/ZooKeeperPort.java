@@ -9,7 +9,6 @@ import dev.troupe.raft.lane.EventLoops;
 import dev.troupe.raft.lane.NodeLoop;
 import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.ZooKeeperMember;
-import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
@@ -93,7 +92,7 @@ public final class ZooKeeperPort implements AutoCloseable {
         (client, admitted) -> {
           if (admitted) {
             secured.accept(client.pipeline());
-            var login = new ClientLogin(users, ZooKeeperNode.ROLE, Optional.empty(), client);
+            var login = new ClientLogin(users, ZooKeeperMember.GROUP, Optional.empty(), client);
             client.pipeline().addLast(new ClientSocket(shared, login));
           } else {
             var unused = client.close();

@@ -1,11 +1,11 @@
 package dev.troupe.app.gfs;
 
+import dev.troupe.mapreduce.storage.GfsFailures;
 import dev.troupe.app.Parallel;
 import dev.troupe.app.gfs.Upload.Step;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
-import dev.troupe.mapreduce.GfsJobFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -106,7 +106,7 @@ public record UploadBatches(GfsConnection connection, WriteOptions options, Prog
     // The draft's pack closes while a command is suspended.
     Function<Throwable, CompletionStage<FileStatus>> again =
         failure ->
-            GfsJobFiles.isMissing(failure)
+            GfsFailures.isMissing(failure)
                 ? gfs.writeDraft(path, bytes, options).thenCompose(publish)
                 : CompletableFuture.failedStage(failure);
     return new Begun(written, () -> written.thenCompose(publish).exceptionallyCompose(again));

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.cluster;
 
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
@@ -174,7 +175,8 @@ final class MasterHost implements Peers {
     run.atEnd(() -> onStatus(MasterStatus.RECOVERING));
     MasterRun own = new MasterRun(run, node.network(), this);
     return Master.create(
-        settings, own, NodeClock.system(), new SecureRandom(), this::onStatus, own, standby.get());
+        new Setup(settings, own, NodeClock.system(), new SecureRandom(), this::onStatus, own),
+        standby.get());
   }
 
   private void onStatus(MasterStatus now) {

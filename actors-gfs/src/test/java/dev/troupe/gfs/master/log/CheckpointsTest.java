@@ -2,6 +2,7 @@ package dev.troupe.gfs.master.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.master.Setup;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
@@ -87,7 +88,7 @@ class CheckpointsTest {
           world.network().register("client", one -> answers.put(((Answer) one).id(), (Answer) one));
           return node(
               Master.withOwnStandby(
-                  new Master.Setup(SETTINGS, network, network, world.random(), now -> {}, peers),
+                  new Setup(SETTINGS, network, network, world.random(), now -> {}, peers),
                   Standby.create(SETTINGS, world.random())));
         });
   }

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.pipeline.review;
 
+import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.pipeline.Output;
 import dev.troupe.mapreduce.pipeline.join.JoinSpec;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
@@ -73,13 +73,13 @@ public final class Review {
   }
 
   /** {@code define} has returned this; throws the user's mistake if it has dropped a result. */
-  public void returned(Output result) {
-    used(result);
+  public void returned(Object output) {
+    used(output);
     for (Unused one : unused) {
       String text =
-          one.value instanceof Output
-              ? "nothing is written here, since a pipeline has only the one output that define returns; return several with Output.all"
-              : "this table does not reach the output; each method returns a new table, and changes none";
+          one.value instanceof Node
+              ? "this table does not reach the output; each method returns a new table, and changes none"
+              : "nothing is written here, since a pipeline has only the one output that define returns; return several with Output.all";
       if (isDiscarded(one.site)) {
         throw one.site.mistake(text);
       }

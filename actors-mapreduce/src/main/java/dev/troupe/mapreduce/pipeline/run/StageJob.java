@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.pipeline.run;
 
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
@@ -21,7 +22,6 @@ import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
-import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.SplitPlan;
@@ -167,7 +167,7 @@ public record StageJob(
     for (BroadcastJoin join : stage.broadcasts()) {
       job.sideFile(
           broadcastFile(join.stage()),
-          done.get(join.stage()).folder() + "/" + LocalRunner.partName(0));
+          PartNames.onlyPart(done.get(join.stage())));
     }
     for (int i = 0; i < stage.feeds().size(); i++) {
       defineFeed(i, stage.feeds().get(i), job);

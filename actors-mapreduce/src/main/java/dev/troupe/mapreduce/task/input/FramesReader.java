@@ -81,10 +81,6 @@ final class FramesReader implements RecordReader<Long, byte[]> {
 
   @Override
   public void close() {
-    try {
-      in.close();
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+    FaultException.close(in);
   }
 }

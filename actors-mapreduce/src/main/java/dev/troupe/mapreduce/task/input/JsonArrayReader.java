@@ -171,11 +171,7 @@ final class JsonArrayReader implements RecordReader<Long, JsonValue> {
 
   @Override
   public void close() {
-    try {
-      parser.close();
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+    FaultException.close(parser);
   }
 
   /** Counts the file's bytes. */

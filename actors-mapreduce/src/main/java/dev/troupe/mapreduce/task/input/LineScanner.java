@@ -245,10 +245,6 @@ final class LineScanner {
   }
 
   void close() {
-    try {
-      in.close();
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+    FaultException.close(in);
   }
 }

@@ -172,10 +172,6 @@ final class PairsReader<K, V> implements RecordReader<K, V> {
 
   @Override
   public void close() {
-    try {
-      in.close();
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+    FaultException.close(in);
   }
 }

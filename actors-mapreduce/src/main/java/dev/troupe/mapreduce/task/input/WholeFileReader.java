@@ -61,10 +61,6 @@ final class WholeFileReader implements RecordReader<String, byte[]> {
 
   @Override
   public void close() {
-    try {
-      in.close();
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+    FaultException.close(in);
   }
 }

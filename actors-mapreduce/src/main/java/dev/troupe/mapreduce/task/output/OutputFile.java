@@ -34,10 +34,6 @@ final class OutputFile implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      out.close();
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+    FaultException.close(out);
   }
 }

@@ -81,10 +81,6 @@ final class RunWriter implements AutoCloseable {
     if (deflater != null) {
       deflater.end();
     }
-    try {
-      out.close();
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+    FaultException.close(out);
   }
 }

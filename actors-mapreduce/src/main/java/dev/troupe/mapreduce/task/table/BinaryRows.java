@@ -125,10 +125,6 @@ public final class BinaryRows implements Rows {
   }
 
   private void closeSource() {
-    try {
-      source.close();
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+    FaultException.close(source);
   }
 }

@@ -22,7 +22,6 @@ import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
-import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.files.InputListing;
@@ -158,9 +157,9 @@ public final class Convert implements Chain {
     if (mode == WriteMode.REPLACE_ALL && columns.counters().containsKey(LACKS_FOLDERS)) {
       copying.remove(TableParameters.FOLDERS);
     }
-    copying.put(SideFiles.PREFIX + FoundColumns.OF_OUTPUT, result(columns));
+    copying.put(SideFiles.PREFIX + FoundColumns.OF_OUTPUT, PartNames.onlyPart(columns));
     copying.putAll(ofCopy);
-    return new Converted(steps.run(new Copy(), steps.inputs(), copying), result(columns));
+    return new Converted(steps.run(new Copy(), steps.inputs(), copying), PartNames.onlyPart(columns));
   }
 
   /**
@@ -243,7 +242,7 @@ public final class Convert implements Chain {
     }
     if (model.isPresent()) {
       Steps.Step types = chain.run(new DeclaredColumns(), List.of(model.get()), finding);
-      finding.put(SideFiles.PREFIX + FoundColumns.OF_MODEL, result(types));
+      finding.put(SideFiles.PREFIX + FoundColumns.OF_MODEL, PartNames.onlyPart(types));
     }
     return model;
   }
@@ -281,9 +280,7 @@ public final class Convert implements Chain {
     return job.parameters().containsKey(OUTPUT_FOLDER) && !job.parameters().containsKey(MODEL);
   }
 
-  private static String result(Steps.Step step) {
-    return step.folder() + "/" + LocalRunner.partName(0);
-  }
+
 
   private static JobBuilder findColumns(JobBuilder job) {
     return job.input(InputKind.TABLE).mapper(FindColumns.class);
