@@ -1,5 +1,9 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.protocol.OperatorMessage;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
@@ -80,10 +84,10 @@ public final class GfsKryo implements KryoModule {
     table.add(346, GfsMessage.NodeReachable.class);
     table.add(347, GfsMessage.FindMaster.class);
     table.add(348, GfsMessage.VerifyReplica.class);
-    table.add(353, GfsMessage.Retire.class);
-    table.add(354, GfsMessage.AskRetirement.class);
-    table.add(355, GfsMessage.EndRetirement.class);
-    table.add(356, GfsMessage.Retiring.class);
+    table.add(353, OperatorMessage.Retire.class);
+    table.add(354, OperatorMessage.AskRetirement.class);
+    table.add(355, OperatorMessage.EndRetirement.class);
+    table.add(356, OperatorMessage.Retiring.class);
     table.add(357, Retirement.class);
     table.add(358, GfsEvent.RetirementBegun.class);
     table.add(359, GfsEvent.RetirementEnded.class);
@@ -124,10 +128,10 @@ public final class GfsKryo implements KryoModule {
     table.add(70_012, GfsMessage.Undelete.class);
     table.add(70_013, GfsMessage.Purge.class);
     table.add(70_014, GfsMessage.Purged.class);
-    table.add(70_015, GfsMessage.Summarize.class);
-    table.add(70_016, GfsMessage.Summary.class);
-    table.add(70_017, GfsMessage.SetReplication.class);
-    table.add(70_018, GfsMessage.SetAttributes.class);
+    table.add(70_015, AttributeMessage.Summarize.class);
+    table.add(70_016, AttributeMessage.Summary.class);
+    table.add(70_017, AttributeMessage.SetReplication.class);
+    table.add(70_018, AttributeMessage.SetAttributes.class);
 
     table.add(70_019, GfsMessage.Requests.class);
     table.add(70_020, GfsMessage.Answers.class);
@@ -153,28 +157,28 @@ public final class GfsKryo implements KryoModule {
 
     table.add(70_080, GfsMessage.ReportWanted.class);
     table.add(70_081, GfsMessage.Report.class);
-    table.add(70_082, GfsMessage.Check.class);
-    table.add(70_083, GfsMessage.Checked.class);
+    table.add(70_082, OperatorMessage.Check.class);
+    table.add(70_083, OperatorMessage.Checked.class);
     table.add(70_084, CheckedFiles.class);
     table.add(70_085, FileHealth.class);
-    table.add(70_086, GfsMessage.AskUsage.class);
-    table.add(70_087, GfsMessage.Usage.class);
+    table.add(70_086, OperatorMessage.AskUsage.class);
+    table.add(70_087, OperatorMessage.Usage.class);
     table.add(70_088, ChunkServerUsage.class);
-    table.add(70_089, GfsMessage.Balance.class);
-    table.add(70_090, GfsMessage.Balanced.class);
+    table.add(70_089, OperatorMessage.Balance.class);
+    table.add(70_090, OperatorMessage.Balanced.class);
     table.add(70_091, Balancing.class);
     table.add(70_092, GfsMessage.Committed.class);
     table.add(70_093, GfsMessage.MeasureReplica.class);
 
-    table.add(70_120, GfsMessage.PutObject.class);
-    table.add(70_121, GfsMessage.DeleteObject.class);
-    table.add(70_122, GfsMessage.SetMetadata.class);
-    table.add(70_123, GfsMessage.FindObject.class);
-    table.add(70_124, GfsMessage.ListObjects.class);
-    table.add(70_125, GfsMessage.KeepFile.class);
-    table.add(70_126, GfsMessage.ObjectFound.class);
-    table.add(70_127, GfsMessage.ObjectsListed.class);
-    table.add(70_128, GfsMessage.Declined.class);
+    table.add(70_120, ObjectMessage.PutObject.class);
+    table.add(70_121, ObjectMessage.DeleteObject.class);
+    table.add(70_122, ObjectMessage.SetMetadata.class);
+    table.add(70_123, ObjectMessage.FindObject.class);
+    table.add(70_124, ObjectMessage.ListObjects.class);
+    table.add(70_125, ObjectMessage.KeepFile.class);
+    table.add(70_126, ObjectMessage.ObjectFound.class);
+    table.add(70_127, ObjectMessage.ObjectsListed.class);
+    table.add(70_128, ObjectMessage.Declined.class);
     table.add(70_129, GfsEvent.Adopted.class);
     table.add(70_130, GfsEvent.MetadataSet.class);
     table.add(70_131, ObjectKey.class);
@@ -187,20 +191,20 @@ public final class GfsKryo implements KryoModule {
     table.add(70_152, GfsMessage.ReplicaRoom.class);
     registerPacks(table);
     table.add(70_180, Quota.class);
-    table.add(70_181, GfsMessage.SetQuota.class);
-    table.add(70_182, GfsMessage.QuotaListing.class);
+    table.add(70_181, AttributeMessage.SetQuota.class);
+    table.add(70_182, AttributeMessage.QuotaListing.class);
     table.add(70_183, GfsEvent.QuotaSet.class);
     table.add(70_184, GfsEvent.FolderCharged.class);
   }
 
   private static void registerPacks(KryoTable table) {
     table.add(70_162, PackRange.class);
-    table.add(70_163, GfsMessage.Packing.class);
-    table.add(70_164, GfsMessage.OpenPack.class);
-    table.add(70_165, GfsMessage.PublishPacked.class);
-    table.add(70_166, GfsMessage.StillPacked.class);
-    table.add(70_167, GfsMessage.Unpack.class);
-    table.add(70_168, GfsMessage.MovePacked.class);
+    table.add(70_163, PackMessage.Packing.class);
+    table.add(70_164, PackMessage.OpenPack.class);
+    table.add(70_165, PackMessage.PublishPacked.class);
+    table.add(70_166, PackMessage.StillPacked.class);
+    table.add(70_167, PackMessage.Unpack.class);
+    table.add(70_168, PackMessage.MovePacked.class);
     table.add(70_169, GfsEvent.PackOpened.class);
     table.add(70_170, GfsEvent.PackClosed.class);
     table.add(70_171, GfsEvent.PackDropped.class);

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.protocol.OperatorMessage;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.master.Desk;
 import dev.troupe.gfs.master.Peers;
@@ -158,7 +159,7 @@ class FormerReleaseTest {
     Desk desk =
         new Desk(GfsSettings.of(ConfigFactory.load()), Peers.UPGRADED, master, new Random(1), 0);
     Turn turn = new Turn(formerState(), Duration.ofSeconds(1).toNanos(), 1);
-    desk.take(turn, new GfsMessage.Retire(master, 1, "n2"));
+    desk.take(turn, new OperatorMessage.Retire(master, 1, "n2"));
     desk.tick(turn);
     assertThat(desk.status(turn).retiring().get(0).mayLeave()).isFalse();
 

@@ -3,10 +3,11 @@ package dev.troupe.gfs;
 import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
-import dev.troupe.gfs.GfsMessage.SetAttributes;
-import dev.troupe.gfs.GfsMessage.SetReplication;
+import dev.troupe.gfs.protocol.AttributeMessage.SetAttributes;
+import dev.troupe.gfs.protocol.AttributeMessage.SetReplication;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -53,8 +54,8 @@ class MasterAttributesTest {
                         .count()
                     == wanted,
             MasterWorld.LIMIT);
-        Answer sum = world.ask(id -> new GfsMessage.Summarize(client(), id, "/"));
-        assertThat(((GfsMessage.Summary) sum).content())
+        Answer sum = world.ask(id -> new AttributeMessage.Summarize(client(), id, "/"));
+        assertThat(((AttributeMessage.Summary) sum).content())
             .isEqualTo(new ContentSummary(1, 2, 100, 100L * wanted));
       }
     }

@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.merge.FolderMerge;
@@ -45,8 +46,8 @@ class MasterMergeTest {
   }
 
   private FolderMerge replacing(List<String> replaced, List<String> kept) {
-    Answer answer = world.ask(id -> new GfsMessage.Summarize(client(), id, "/a/t"));
-    ContentSummary all = ((GfsMessage.Summary) answer).content();
+    Answer answer = world.ask(id -> new AttributeMessage.Summarize(client(), id, "/a/t"));
+    ContentSummary all = ((AttributeMessage.Summary) answer).content();
     FolderVersion now = new FolderVersion(stat("/a/t").modifiedMillis(), all.files(), all.length());
     return new FolderMerge("/run/new", "/a/t", Optional.of(now), replaced, kept, "/run/done");
   }
@@ -111,7 +112,7 @@ class MasterMergeTest {
     List<String> folders = List.of("/", "/a", "/a/t", "/a/t/2", "/a/t/1");
     for (String path : folders) {
       world.ask(
-          id -> new GfsMessage.SetAttributes(client(), id, path, "ann", null, null, ahead, -1));
+          id -> new AttributeMessage.SetAttributes(client(), id, path, "ann", null, null, ahead, -1));
     }
     assertThat(merge(replacing(List.of("/a/t/2"), List.of()))).isNull();
     assertThat(folders.stream().map(path -> stat(path).modifiedMillis() - ahead))

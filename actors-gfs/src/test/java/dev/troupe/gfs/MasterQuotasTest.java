@@ -3,11 +3,12 @@ package dev.troupe.gfs;
 import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.AskLease;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.Leased;
-import dev.troupe.gfs.GfsMessage.QuotaListing;
+import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
 import dev.troupe.gfs.GfsMessage.Refused;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ class MasterQuotasTest {
   }
 
   private Answer set(String path, long bytes, long files) {
-    return world.ask(id -> new GfsMessage.SetQuota(client(), id, path, bytes, files));
+    return world.ask(id -> new AttributeMessage.SetQuota(client(), id, path, bytes, files));
   }
 
   private Answer mkdir(String path) {
@@ -46,7 +47,7 @@ class MasterQuotasTest {
 
   private QuotaListing quotas(String path, String belowAfter) {
     return (QuotaListing)
-        world.ask(id -> new GfsMessage.Summarize(client(), id, path, true, belowAfter));
+        world.ask(id -> new AttributeMessage.Summarize(client(), id, path, true, belowAfter));
   }
 
   private static String refusal(Answer answer) {

@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.master.metadata.Metadata;
@@ -99,9 +100,9 @@ class ReleaseWithoutObjectsTest {
 
   @Test
   void theClientChecksUntilNoFormerMasterCanTakeOver() {
-    root = new GfsMessage.ObjectFound(1, ROOT, null, List.of());
+    root = new ObjectMessage.ObjectFound(1, ROOT, null, List.of());
     deleteBucket();
-    root = new GfsMessage.ObjectFound(1, ROOT, ObjectMetadata.NONE.pack(), List.of());
+    root = new ObjectMessage.ObjectFound(1, ROOT, ObjectMetadata.NONE.pack(), List.of());
     deleteBucket();
     deleteBucket();
     assertThat(asked)

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.GfsMessage.Apply;
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
@@ -197,7 +198,7 @@ final class ProtocolWatch {
       count("damaged replicas read", message);
     } else if (message instanceof GfsMessage.Requests bundle) {
       bundle.all().forEach(this::count);
-    } else if (message instanceof GfsMessage.PackRequest) {
+    } else if (message instanceof PackMessage.PackRequest) {
       count(message.getClass().getSimpleName(), message);
     } else if (message instanceof HeartbeatSeen seen) {
       seen.garbage().forEach(garbage -> count("replicas discarded", garbage));

@@ -3,8 +3,8 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.gfs.GfsMessage.Check;
-import dev.troupe.gfs.GfsMessage.Checked;
+import dev.troupe.gfs.protocol.OperatorMessage.Check;
+import dev.troupe.gfs.protocol.OperatorMessage.Checked;
 import dev.troupe.gfs.LargeCluster.Result;
 import dev.troupe.gfs.LargeCluster.Size;
 import dev.troupe.gfs.master.FileCheck;

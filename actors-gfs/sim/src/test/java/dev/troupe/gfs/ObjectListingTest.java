@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.master.ListingFigures;
 import dev.troupe.gfs.master.metadata.Lazily;
 import dev.troupe.gfs.objects.ListQuery;
@@ -67,7 +68,7 @@ class ObjectListingTest {
     }
   }
 
-  private static List<Object> shown(GfsMessage.ObjectsListed page) {
+  private static List<Object> shown(ObjectMessage.ObjectsListed page) {
     return List.of(
         page.objects().stream()
             .map(it -> ObjectMetadata.unpack(it.metadata()).etag())

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.disk.FoundReplica;
@@ -183,7 +185,7 @@ class PacksTest {
     Duration until = world.sim.now().plusSeconds(5);
     world.lose(
         (to, message) ->
-            message instanceof GfsMessage.PublishPacked && world.sim.now().compareTo(until) < 0);
+            message instanceof PackMessage.PublishPacked && world.sim.now().compareTo(until) < 0);
     put("/a");
     mustBeWhole("/a");
     assertThat(chunk("/a").handle()).isNotEqualTo(chunk("/first").handle());
@@ -195,7 +197,7 @@ class PacksTest {
     Duration until = world.sim.now().plusSeconds(5);
     world.lose(
         (to, message) ->
-            message instanceof GfsMessage.PutObject && world.sim.now().compareTo(until) < 0);
+            message instanceof ObjectMessage.PutObject && world.sim.now().compareTo(until) < 0);
     assertThat(refusal(audit, user -> putObject(user, "k", "text"))).isEqualTo(Refusal.FAILED);
     object("k", "text");
     assertThat(text("/b/k")).isEqualTo("text");

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsLimits;
@@ -123,7 +124,7 @@ public final class Compaction {
           .master()
           .ask(
               WHAT,
-              (self, id) -> new GfsMessage.OpenPack(self, id, begin.replication()),
+              (self, id) -> new PackMessage.OpenPack(self, id, begin.replication()),
               this::opened,
               this::fail);
     }
@@ -164,7 +165,7 @@ public final class Compaction {
         .ask(
             WHAT,
             (self, id) ->
-                new GfsMessage.MovePacked(
+                new PackMessage.MovePacked(
                     self, id, span.first().packId(), packId, fileIds, span.offsets),
             done -> moveNext(packId),
             this::fail);

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsClient;
@@ -132,7 +133,7 @@ public final class Dispatcher {
         answer -> {
           if (answer instanceof GfsMessage.Places found && found.file().kind() == FileKind.PLAIN) {
             reader.learn(found);
-          } else if (answer instanceof GfsMessage.ObjectFound object) {
+          } else if (answer instanceof ObjectMessage.ObjectFound object) {
             reader.learn(new GfsMessage.Places(object.id(), object.file(), object.chunks()));
           }
           replyTo.accept(StatusReply.success(answer));

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsClient;
@@ -179,7 +180,7 @@ final class MasterCalls {
         beganNanos = world.clock().monotonicNanos();
         heard = true;
         calls.await(id, world.settings().pause(), this);
-      } else if (answer instanceof GfsMessage.StillPacked packed) {
+      } else if (answer instanceof PackMessage.StillPacked packed) {
         open.remove(id);
         unpacker.unpack(packed.file(), this::resume, this::notUnpacked);
       } else if (!(answer instanceof Refused refused)) {

@@ -1,5 +1,7 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.ContentSummary;
 import dev.troupe.gfs.DeletedFile;
 import dev.troupe.gfs.FileStatus;
@@ -10,8 +12,8 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.DeletedListing;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Purged;
-import dev.troupe.gfs.GfsMessage.QuotaListing;
-import dev.troupe.gfs.GfsMessage.SetAttributes;
+import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
+import dev.troupe.gfs.protocol.AttributeMessage.SetAttributes;
 import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.PackRange;
@@ -50,7 +52,7 @@ abstract class Names implements Gfs {
             path,
             (self, id) ->
                 packed.isPresent()
-                    ? new GfsMessage.PublishPacked(
+                    ? new PackMessage.PublishPacked(
                         self, id, packed.get(), draft.chunkSize(), path, overwrite)
                     : new GfsMessage.Publish(
                         self, id, draft.fileId(), path, draft.length(), overwrite))
@@ -126,19 +128,19 @@ abstract class Names implements Gfs {
 
   @Override
   public CompletionStage<ContentSummary> contentSummary(String path) {
-    return askMaster(path, (self, id) -> new GfsMessage.Summarize(self, id, path))
-        .thenApply(answer -> ((GfsMessage.Summary) answer).content());
+    return askMaster(path, (self, id) -> new AttributeMessage.Summarize(self, id, path))
+        .thenApply(answer -> ((AttributeMessage.Summary) answer).content());
   }
 
   /** An older master would not answer the request, so it is first asked one that it can read. */
   @Override
   public CompletionStage<Quota> setQuota(String path, long bytes, long files) {
-    return askMaster(path, (self, id) -> new GfsMessage.Summarize(self, id, "/", true, null))
+    return askMaster(path, (self, id) -> new AttributeMessage.Summarize(self, id, "/", true, null))
         .thenCompose(
             known ->
                 known instanceof QuotaListing
                     ? askMaster(
-                        path, (self, id) -> new GfsMessage.SetQuota(self, id, path, bytes, files))
+                        path, (self, id) -> new AttributeMessage.SetQuota(self, id, path, bytes, files))
                     : CompletableFuture.failedStage(
                         new GfsException(Refusal.BAD_REQUEST, path, RefusalTexts.NO_QUOTAS_YET)))
         .thenApply(answer -> ((QuotaListing) answer).quotas().get(0));
@@ -152,7 +154,7 @@ abstract class Names implements Gfs {
   /** An older master answers with the path's totals, or misses the path. It has no quotas. */
   private CompletionStage<QuotaListing> quotas(String path, String belowAfter) {
     QuotaListing none = new QuotaListing(0, List.of(), false);
-    return askMaster(path, (self, id) -> new GfsMessage.Summarize(self, id, path, true, belowAfter))
+    return askMaster(path, (self, id) -> new AttributeMessage.Summarize(self, id, path, true, belowAfter))
         .thenApply(answer -> answer instanceof QuotaListing page ? page : none)
         .exceptionallyCompose(
             failure ->
@@ -183,7 +185,7 @@ abstract class Names implements Gfs {
 
   @Override
   public CompletionStage<Done> setReplication(String path, int replication) {
-    return change(path, (self, id) -> new GfsMessage.SetReplication(self, id, path, replication));
+    return change(path, (self, id) -> new AttributeMessage.SetReplication(self, id, path, replication));
   }
 
   @Override

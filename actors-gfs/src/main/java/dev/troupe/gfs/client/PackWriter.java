@@ -1,11 +1,12 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
-import dev.troupe.gfs.GfsMessage.Packing;
+import dev.troupe.gfs.protocol.PackMessage.Packing;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.net.Address;
@@ -102,7 +103,7 @@ final class PackWriter {
       leave();
     }
     if (pack == null) {
-      ask((self, id) -> new GfsMessage.OpenPack(self, id, 0), this::opened);
+      ask((self, id) -> new PackMessage.OpenPack(self, id, 0), this::opened);
     } else {
       append();
     }

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage;
@@ -97,7 +98,7 @@ final class SmallWrite implements FileWrite {
         .ask(
             path,
             (self, id) ->
-                new GfsMessage.PublishPacked(
+                new PackMessage.PublishPacked(
                     self, id, range, options.chunkSize(), path, options.overwrite()),
             status -> answer(StatusReply.success(((GfsMessage.Status) status).file())),
             this::refused);

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.Balancing;
 import dev.troupe.gfs.CheckedFiles;
 import dev.troupe.gfs.ChunkPlace;
@@ -319,31 +320,31 @@ public final class Streams extends Names {
   @Override
   public CompletionStage<Retirement> retire(String node) {
     String what = "retiring " + node;
-    return askMaster(what, (self, id) -> new GfsMessage.Retire(self, id, node))
+    return askMaster(what, (self, id) -> new OperatorMessage.Retire(self, id, node))
         .thenCompose(
-            done -> askMaster(what, (self, id) -> new GfsMessage.AskRetirement(self, id, node)))
-        .thenApply(answer -> ((GfsMessage.Retiring) answer).progress());
+            done -> askMaster(what, (self, id) -> new OperatorMessage.AskRetirement(self, id, node)))
+        .thenApply(answer -> ((OperatorMessage.Retiring) answer).progress());
   }
 
   @Override
   public CompletionStage<Done> endRetirement(String node) {
     return askMaster(
             "ending the retirement of " + node,
-            (self, id) -> new GfsMessage.EndRetirement(self, id, node))
+            (self, id) -> new OperatorMessage.EndRetirement(self, id, node))
         .thenApply(answer -> Done.getInstance());
   }
 
   @Override
   public Source<CheckedFiles, NotUsed> check(String path) {
     return Source.unfoldAsync(
-        new GfsMessage.Checked(0, null, true, "", null),
+        new OperatorMessage.Checked(0, null, true, "", null),
         last ->
             last.more()
                 ? askMaster(
                         path,
                         (self, id) ->
-                            new GfsMessage.Check(self, id, path, last.after(), last.begun()))
-                    .thenApply(answer -> (GfsMessage.Checked) answer)
+                            new OperatorMessage.Check(self, id, path, last.after(), last.begun()))
+                    .thenApply(answer -> (OperatorMessage.Checked) answer)
                     .thenApply(next -> Optional.of(Pair.create(next, next.step())))
                 : CompletableFuture.completedFuture(Optional.empty()));
   }
@@ -355,8 +356,8 @@ public final class Streams extends Names {
 
   private CompletionStage<List<ChunkServerUsage>> usageAfter(List<ChunkServerUsage> known) {
     String after = known.isEmpty() ? "" : known.get(known.size() - 1).node();
-    return askMaster("the chunkservers", (self, id) -> new GfsMessage.AskUsage(self, id, after))
-        .thenApply(answer -> (GfsMessage.Usage) answer)
+    return askMaster("the chunkservers", (self, id) -> new OperatorMessage.AskUsage(self, id, after))
+        .thenApply(answer -> (OperatorMessage.Usage) answer)
         .thenCompose(
             page -> {
               List<ChunkServerUsage> all =
@@ -368,8 +369,8 @@ public final class Streams extends Names {
   @Override
   public CompletionStage<Balancing> balance(int percent) {
     return client.plain(
-        askMaster("balancing", (self, id) -> new GfsMessage.Balance(self, id, percent))
-            .thenApply(answer -> ((GfsMessage.Balanced) answer).progress()));
+        askMaster("balancing", (self, id) -> new OperatorMessage.Balance(self, id, percent))
+            .thenApply(answer -> ((OperatorMessage.Balanced) answer).progress()));
   }
 
   @Override

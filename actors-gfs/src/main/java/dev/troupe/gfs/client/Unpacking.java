@@ -1,8 +1,8 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
-import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.WriteOptions;
 import java.util.function.Consumer;
 
@@ -42,7 +42,7 @@ record Unpacking(
         .master()
         .ask(
             file.path(),
-            (self, id) -> new GfsMessage.Unpack(self, id, file.fileId(), draft.fileId()),
+            (self, id) -> new PackMessage.Unpack(self, id, file.fileId(), draft.fileId()),
             done -> onDone.run(),
             onFailure);
   }

@@ -1,7 +1,7 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.GfsLimits;
-import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Lease;
 import dev.troupe.gfs.Refusal;
@@ -50,7 +50,7 @@ final class WriteRules {
   }
 
   /** Whether a file goes into a pack. It must also fit into one chunk of the size that it names. */
-  static boolean isPacked(GfsMessage.Packing terms, int bytes, WriteOptions options) {
+  static boolean isPacked(PackMessage.Packing terms, int bytes, WriteOptions options) {
     long chunkSize = options.chunkSize();
     return bytes <= terms.mostBytes()
         && (options.replication() == 0 || options.replication() == terms.replication())

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.client;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.WriteOptions;
@@ -11,7 +12,7 @@ record WriteSessions(GfsClientWorld world, Calls calls, MasterCalls master, Writ
     return new WriteSession(world, calls, master, data, path, options);
   }
 
-  /** Takes the answer to {@link GfsMessage.OpenPack}. Such a session is never ended. */
+  /** Takes the answer to {@link PackMessage.OpenPack}. Such a session is never ended. */
   WriteSession fill(String what, GfsMessage.Answer pack) {
     WriteSession session = create(what, WriteOptions.create());
     session.fill(pack);

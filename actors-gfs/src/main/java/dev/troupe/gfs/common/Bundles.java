@@ -1,5 +1,6 @@
 package dev.troupe.gfs.common;
 
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.kryo.KryoMessage;
@@ -33,7 +34,7 @@ public final class Bundles {
         message instanceof GfsMessage.Done
             || message instanceof GfsMessage.Status
             || message instanceof GfsMessage.Leased
-            || (message instanceof GfsMessage.ObjectFound found && found.chunks().size() <= 1)
+            || (message instanceof ObjectMessage.ObjectFound found && found.chunks().size() <= 1)
             || (message instanceof GfsMessage.Places places && places.chunks().size() <= 1);
     return small && to.actor().startsWith(CLIENT);
   }

@@ -1,13 +1,17 @@
 package dev.troupe.gfs.master;
 
+import dev.troupe.gfs.protocol.OperatorMessage;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.AskLease;
-import dev.troupe.gfs.GfsMessage.AskRetirement;
+import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import dev.troupe.gfs.GfsMessage.CreateRecords;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Done;
-import dev.troupe.gfs.GfsMessage.EndRetirement;
+import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
 import dev.troupe.gfs.GfsMessage.Heartbeat;
 import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
 import dev.troupe.gfs.GfsMessage.ListFolder;
@@ -24,7 +28,7 @@ import dev.troupe.gfs.GfsMessage.RenewDraft;
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaLost;
 import dev.troupe.gfs.GfsMessage.Report;
-import dev.troupe.gfs.GfsMessage.Retire;
+import dev.troupe.gfs.protocol.OperatorMessage.Retire;
 import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Unknown;
 import dev.troupe.gfs.GfsSettings;
@@ -184,20 +188,20 @@ public final class Desk {
       askLease(turn, ask);
     } else if (request instanceof RenewDraft ask) {
       renewDraft(turn, ask);
-    } else if (request instanceof GfsMessage.KeepFile ask) {
+    } else if (request instanceof ObjectMessage.KeepFile ask) {
       ObjectRequests.keep(turn, ask);
     } else if (request instanceof AskRetirement ask) {
       turn.send(ask.replyTo(), retirements.answer(turn, ask));
-    } else if (request instanceof GfsMessage.SetQuota ask) {
+    } else if (request instanceof AttributeMessage.SetQuota ask) {
       setQuota(turn, ask);
-    } else if (Reads.isOne(request) || request instanceof GfsMessage.OperatorRequest) {
+    } else if (Reads.isOne(request) || request instanceof OperatorMessage.OperatorRequest) {
       turn.send(request.replyTo(), decideSafely(turn, request).answer());
     } else {
       change(turn, request, turn.nanos() + settings.master().requestTimeout().toNanos());
     }
   }
 
-  private void setQuota(Turn turn, GfsMessage.SetQuota ask) {
+  private void setQuota(Turn turn, AttributeMessage.SetQuota ask) {
     OptionalLong total = capacity.totalBytes(turn);
     if (ask.bytes() == Quota.HALF && total.isEmpty()) {
       String why = "not all chunkservers have told of their room yet";
@@ -206,7 +210,7 @@ public final class Desk {
     }
     long bytes = ask.bytes() == Quota.HALF ? total.getAsLong() / 2 : ask.bytes();
     long files = ask.files() == Quota.HALF ? room.namesAtBest() / 2 : ask.files();
-    change(turn, new GfsMessage.SetQuota(ask.replyTo(), ask.id(), ask.path(), bytes, files), 0);
+    change(turn, new AttributeMessage.SetQuota(ask.replyTo(), ask.id(), ask.path(), bytes, files), 0);
   }
 
   /**
@@ -293,7 +297,7 @@ public final class Desk {
     if (request instanceof Stat ask) {
       return Decision.answer(
           packs.terms(state, ask).orElseGet(() -> PlaceLookup.stat(turn, servers, locations, ask)));
-    } else if (request instanceof GfsMessage.PackRequest ask) {
+    } else if (request instanceof PackMessage.PackRequest ask) {
       return packs.decide(turn, ask, bytes -> capacity.isFull(turn, bytes));
     } else if (request instanceof ListFolder ask) {
       return Decision.answer(Reads.list(state.names(), ask));
@@ -303,9 +307,9 @@ public final class Desk {
           SnapshotRules.refusalOfOlderClient(file, ask.id(), ask.knowsOrigins())
               .map(GfsMessage.Answer.class::cast)
               .orElseGet(() -> PlaceLookup.locate(turn, servers, locations, ask)));
-    } else if (request instanceof GfsMessage.OperatorRequest ask) {
+    } else if (request instanceof OperatorMessage.OperatorRequest ask) {
       return Decision.answer(operators.answer(turn, ask));
-    } else if (request instanceof GfsMessage.ObjectRequest ask) {
+    } else if (request instanceof ObjectMessage.ObjectRequest ask) {
       return objects.decide(turn, ask);
     } else if (request instanceof MakeFolder ask) {
       return ask.chargedTo() == null
@@ -337,10 +341,10 @@ public final class Desk {
   }
 
   private Decision decideOnNames(Namespace names, MasterRequest request) {
-    if (request instanceof GfsMessage.Summarize ask) {
+    if (request instanceof AttributeMessage.Summarize ask) {
       return Decision.answer(
           ask.wantsQuotas() ? quotas.rules().list(names, ask) : Reads.summarize(names, ask));
-    } else if (request instanceof GfsMessage.SetQuota ask) {
+    } else if (request instanceof AttributeMessage.SetQuota ask) {
       return quotas.rules().set(names, ask);
     } else if (request instanceof GfsMessage.ListDeleted ask) {
       return Decision.answer(DeletionRules.list(settings, names, ask));
@@ -352,9 +356,9 @@ public final class Desk {
       return AppendRules.drop(names, ask);
     } else if (request instanceof GfsMessage.Purge ask) {
       return DeletionRules.purge(names, ask);
-    } else if (request instanceof GfsMessage.SetReplication ask) {
+    } else if (request instanceof AttributeMessage.SetReplication ask) {
       return AttributeRules.setReplication(names, ask);
-    } else if (request instanceof GfsMessage.SetAttributes ask) {
+    } else if (request instanceof AttributeMessage.SetAttributes ask) {
       return AttributeRules.setAttributes(names, ask);
     }
     return NamespaceRules.bad(request.id(), "the master does not know this request");

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.master;
 
+import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
@@ -29,7 +30,7 @@ public record MasterAudit(Audit audit) {
       Namespace names, MasterRequest request, Answer answer, Origin by) {
     if (answer instanceof GfsMessage.Refused) {
       return Optional.empty();
-    } else if (answer instanceof GfsMessage.QuotaListing set) {
+    } else if (answer instanceof AttributeMessage.QuotaListing set) {
       return Optional.of(GfsAudit.quotaSet(by, set.quotas().get(0)));
     } else if (request instanceof GfsMessage.Delete ask && isFolder(names, ask.path())) {
       return GfsAudit.deleted(by, ask.path(), ask.forGood());

@@ -1,12 +1,14 @@
 package dev.troupe.gfs.master;
 
+import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.GfsMessage.ObjectFound;
-import dev.troupe.gfs.GfsMessage.PutObject;
+import dev.troupe.gfs.protocol.ObjectMessage.ObjectFound;
+import dev.troupe.gfs.protocol.ObjectMessage.PutObject;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.common.PackRange;
@@ -43,27 +45,27 @@ final class ObjectRequests {
     this.locations = locations;
   }
 
-  Decision decide(Turn turn, GfsMessage.ObjectRequest request) {
+  Decision decide(Turn turn, ObjectMessage.ObjectRequest request) {
     ObjectNames names = new NamespaceObjects(turn.state().names());
     try {
-      if (request instanceof GfsMessage.FindObject ask) {
+      if (request instanceof ObjectMessage.FindObject ask) {
         return Decision.answer(find(turn, names, ask));
-      } else if (request instanceof GfsMessage.ListObjects ask) {
+      } else if (request instanceof ObjectMessage.ListObjects ask) {
         return Decision.answer(ListRules.list(names, ask.id(), ask.query()));
       } else if (request instanceof PutObject ask) {
         return put(turn, ask, ObjectRules.checkPut(names, ask));
-      } else if (request instanceof GfsMessage.DeleteObject ask) {
+      } else if (request instanceof ObjectMessage.DeleteObject ask) {
         return new Decision(
             ObjectRules.delete(names, ask.key(), ask.condition()), new GfsMessage.Done(ask.id()));
       }
-      return setMetadata(turn.state().names(), (GfsMessage.SetMetadata) request);
+      return setMetadata(turn.state().names(), (ObjectMessage.SetMetadata) request);
     } catch (ObjectException declined) {
       return Decision.answer(
-          new GfsMessage.Declined(request.id(), declined.problem(), declined.getMessage()));
+          new ObjectMessage.Declined(request.id(), declined.problem(), declined.getMessage()));
     }
   }
 
-  private ObjectFound find(Turn turn, ObjectNames names, GfsMessage.FindObject ask) {
+  private ObjectFound find(Turn turn, ObjectNames names, ObjectMessage.FindObject ask) {
     long id = ObjectRules.existing(names, ask.key());
     FileStatus file = names.status(id, ask.key().path());
     List<ChunkPlace> places =
@@ -107,8 +109,8 @@ final class ObjectRequests {
         turn.millis());
   }
 
-  private static GfsMessage.PublishPacked packed(PutObject ask, PackRange range, long chunkSize) {
-    return new GfsMessage.PublishPacked(
+  private static PackMessage.PublishPacked packed(PutObject ask, PackRange range, long chunkSize) {
+    return new PackMessage.PublishPacked(
         ask.replyTo(), ask.id(), range, chunkSize, ask.key().path(), true);
   }
 
@@ -129,7 +131,7 @@ final class ObjectRequests {
             turn.state(),
             packed(ask, file.row().range(), file.chunkSize()),
             turn.millis())
-        : Decision.answer(new GfsMessage.StillPacked(ask.id(), file.status()));
+        : Decision.answer(new PackMessage.StillPacked(ask.id(), file.status()));
   }
 
   /** Makes a file of the sources' chunks, which are sealed like those of any plain file. */
@@ -162,7 +164,7 @@ final class ObjectRequests {
             new GfsEvent.Expired(List.of(id), false));
   }
 
-  private static Decision setMetadata(Namespace names, GfsMessage.SetMetadata ask) {
+  private static Decision setMetadata(Namespace names, ObjectMessage.SetMetadata ask) {
     if (ask.metadata() != null) {
       ObjectRules.checkMetadata(ask.metadata());
     }
@@ -173,7 +175,7 @@ final class ObjectRequests {
   }
 
   /** Lets a deleted file's delay begin anew. That is logged, so the next master waits too. */
-  static void keep(Turn turn, GfsMessage.KeepFile ask) {
+  static void keep(Turn turn, ObjectMessage.KeepFile ask) {
     FileEntry file = turn.state().names().file(ask.fileId());
     // A purge dates its files at 1, and spares no reader.
     if (file != null && file.row().deletedMillis() > 1) {

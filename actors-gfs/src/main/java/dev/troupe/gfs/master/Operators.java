@@ -2,12 +2,12 @@ package dev.troupe.gfs.master;
 
 import dev.troupe.gfs.ChunkServerUsage;
 import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.GfsMessage.AskUsage;
-import dev.troupe.gfs.GfsMessage.Balance;
-import dev.troupe.gfs.GfsMessage.Check;
-import dev.troupe.gfs.GfsMessage.OperatorRequest;
+import dev.troupe.gfs.protocol.OperatorMessage.AskUsage;
+import dev.troupe.gfs.protocol.OperatorMessage.Balance;
+import dev.troupe.gfs.protocol.OperatorMessage.Check;
+import dev.troupe.gfs.protocol.OperatorMessage.OperatorRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
-import dev.troupe.gfs.GfsMessage.Usage;
+import dev.troupe.gfs.protocol.OperatorMessage.Usage;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.master.chunks.Balancer;
 import dev.troupe.gfs.master.chunks.Locations;

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.master;
 
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.GfsMessage;
@@ -36,7 +37,7 @@ final class PlaceLookup {
     if (ask.wantsMetadata() && answer instanceof Status found) {
       Namespace names = turn.state().names();
       byte[] metadata = names.metadata(Reads.find(names, found.file().path()).id());
-      return new GfsMessage.ObjectFound(ask.id(), found.file(), metadata, List.of());
+      return new ObjectMessage.ObjectFound(ask.id(), found.file(), metadata, List.of());
     }
     if (!ask.wantsPlaces()
         || !(answer instanceof Status status)

@@ -1,5 +1,7 @@
 package dev.troupe.gfs.master;
 
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Delete;
@@ -48,9 +50,9 @@ public final class Upgrade {
 
   /** False if it has refused the message. A refusal is not logged, so the client may ask again. */
   public boolean admits(Turn turn, GfsMessage.ToMaster message) {
-    if (turn.state().isUpgraded() && message instanceof GfsMessage.ObjectChange change) {
+    if (turn.state().isUpgraded() && message instanceof ObjectMessage.ObjectChange change) {
       return admitsObjects(turn, change);
-    } else if (turn.state().isUpgraded() && message instanceof GfsMessage.SetQuota set) {
+    } else if (turn.state().isUpgraded() && message instanceof AttributeMessage.SetQuota set) {
       return admitsQuotas(turn, set);
     }
     boolean hides = message instanceof Delete delete && !delete.forGood();
@@ -106,7 +108,7 @@ public final class Upgrade {
         request.replyTo(),
         turn.nanos() - announcedNanos < 0
             ? new Refused(request.id(), Refusal.NOT_YET, why)
-            : new GfsMessage.Declined(request.id(), ObjectProblem.NOT_UPGRADED, why));
+            : new ObjectMessage.Declined(request.id(), ObjectProblem.NOT_UPGRADED, why));
     return false;
   }
 }

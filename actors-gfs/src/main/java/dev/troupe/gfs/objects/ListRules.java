@@ -1,8 +1,8 @@
 package dev.troupe.gfs.objects;
 
 import dev.troupe.gfs.FileAttributes;
-import dev.troupe.gfs.GfsMessage.ObjectFound;
-import dev.troupe.gfs.GfsMessage.ObjectsListed;
+import dev.troupe.gfs.protocol.ObjectMessage.ObjectFound;
+import dev.troupe.gfs.protocol.ObjectMessage.ObjectsListed;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;

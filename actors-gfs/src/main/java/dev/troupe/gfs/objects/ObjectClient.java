@@ -1,5 +1,6 @@
 package dev.troupe.gfs.objects;
 
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
@@ -7,7 +8,7 @@ import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
-import dev.troupe.gfs.GfsMessage.ObjectFound;
+import dev.troupe.gfs.protocol.ObjectMessage.ObjectFound;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.net.Address;
@@ -93,7 +94,7 @@ public final class ObjectClient implements ObjectStore {
 
   @Override
   public CompletionStage<StoredObject> head(ObjectKey key) {
-    return ask(key.path(), (self, id) -> new GfsMessage.FindObject(self, id, key))
+    return ask(key.path(), (self, id) -> new ObjectMessage.FindObject(self, id, key))
         .thenApply(answer -> stored(key.key(), (ObjectFound) answer));
   }
 
@@ -114,7 +115,7 @@ public final class ObjectClient implements ObjectStore {
   public Flow<ByteString, ByteString, NotUsed> keeping(StoredObject object) {
     FileStatus file = object.file();
     Runnable keep =
-        () -> ask(file.path(), (self, id) -> new GfsMessage.KeepFile(self, id, file.fileId()));
+        () -> ask(file.path(), (self, id) -> new ObjectMessage.KeepFile(self, id, file.fileId()));
     return Flow.of(ByteString.class)
         .watchTermination(
             (none, end) -> {
@@ -218,7 +219,7 @@ public final class ObjectClient implements ObjectStore {
     return ask(
             target.key.path(),
             (self, id) ->
-                new GfsMessage.PutObject(
+                new ObjectMessage.PutObject(
                     self,
                     id,
                     target.key,
@@ -236,14 +237,14 @@ public final class ObjectClient implements ObjectStore {
 
   @Override
   public CompletionStage<Done> delete(ObjectKey key, Condition condition) {
-    return ask(key.path(), (self, id) -> new GfsMessage.DeleteObject(self, id, key, condition))
+    return ask(key.path(), (self, id) -> new ObjectMessage.DeleteObject(self, id, key, condition))
         .thenApply(answer -> Done.getInstance());
   }
 
   @Override
   public CompletionStage<ObjectPage> list(ListQuery query) {
-    return ask(query.bucket(), (self, id) -> new GfsMessage.ListObjects(self, id, query))
-        .thenApply(answer -> page(query.bucket(), (GfsMessage.ObjectsListed) answer))
+    return ask(query.bucket(), (self, id) -> new ObjectMessage.ListObjects(self, id, query))
+        .thenApply(answer -> page(query.bucket(), (ObjectMessage.ObjectsListed) answer))
         .thenCompose(
             page ->
                 page.next().isPresent() && page.size() < query.most()
@@ -251,7 +252,7 @@ public final class ObjectClient implements ObjectStore {
                     : CompletableFuture.completedFuture(page));
   }
 
-  private static ObjectPage page(String bucket, GfsMessage.ObjectsListed listed) {
+  private static ObjectPage page(String bucket, ObjectMessage.ObjectsListed listed) {
     List<StoredObject> objects = new ArrayList<>(listed.objects().size());
     for (ObjectFound found : listed.objects()) {
       String key = found.file().path().substring(bucket.length() + 1);
@@ -270,7 +271,7 @@ public final class ObjectClient implements ObjectStore {
   @Override
   public CompletionStage<Done> importMetadata(String path, Optional<String> exported) {
     byte[] metadata = exported.map(Base64.getDecoder()::decode).orElse(null);
-    return ask(path, (self, id) -> new GfsMessage.SetMetadata(self, id, path, metadata))
+    return ask(path, (self, id) -> new ObjectMessage.SetMetadata(self, id, path, metadata))
         .thenApply(answer -> Done.getInstance());
   }
 
@@ -291,7 +292,7 @@ public final class ObjectClient implements ObjectStore {
             : stat("/").thenAccept(this::checkMaster).thenCompose(none -> calls.ask(path, request));
     return answered.thenApply(
         answer -> {
-          if (answer instanceof GfsMessage.Declined declined) {
+          if (answer instanceof ObjectMessage.Declined declined) {
             throw declined.problem().because(declined.text());
           }
           return answer;

@@ -3,7 +3,7 @@ package dev.troupe.gfs.objects;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsEvent;
-import dev.troupe.gfs.GfsMessage.PutObject;
+import dev.troupe.gfs.protocol.ObjectMessage.PutObject;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

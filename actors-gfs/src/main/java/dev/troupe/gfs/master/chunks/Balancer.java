@@ -1,8 +1,9 @@
 package dev.troupe.gfs.master.chunks;
 
+import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.Balancing;
 import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.GfsMessage.Balance;
+import dev.troupe.gfs.protocol.OperatorMessage.Balance;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.master.metadata.NamespaceRules;
 import dev.troupe.gfs.master.metadata.Turn;
@@ -93,7 +94,7 @@ public final class Balancer {
     if (done) {
       askedPercent = 0;
     }
-    return new GfsMessage.Balanced(ask.id(), now);
+    return new OperatorMessage.Balanced(ask.id(), now);
   }
 
   public void tick(Turn turn) {

@@ -1,5 +1,7 @@
 package dev.troupe.gfs.master.chunks;
 
+import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
@@ -64,8 +66,8 @@ public final class Numbering {
         || request instanceof GfsMessage.OpenDraft
         || request instanceof GfsMessage.CreateRecords
         || request instanceof GfsMessage.Reopen
-        || request instanceof GfsMessage.PutObject
-        || request instanceof GfsMessage.PackRequest
+        || request instanceof ObjectMessage.PutObject
+        || request instanceof PackMessage.PackRequest
         || request instanceof GfsMessage.Snapshot;
   }
 

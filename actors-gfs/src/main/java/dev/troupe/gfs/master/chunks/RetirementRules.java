@@ -1,8 +1,8 @@
 package dev.troupe.gfs.master.chunks;
 
 import dev.troupe.gfs.GfsEvent;
-import dev.troupe.gfs.GfsMessage.EndRetirement;
-import dev.troupe.gfs.GfsMessage.Retire;
+import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
+import dev.troupe.gfs.protocol.OperatorMessage.Retire;
 import dev.troupe.gfs.master.metadata.ChunkHolders;
 import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.NamespaceRules;

@@ -1,8 +1,9 @@
 package dev.troupe.gfs.master.chunks;
 
+import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.GfsMessage.AskRetirement;
+import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.Retirement;
@@ -94,7 +95,7 @@ public final class Retirements {
     if (!retiring.containsKey(ask.node())) {
       count(turn, ask.node());
     }
-    return new GfsMessage.Retiring(ask.id(), progress(turn, retiring.get(ask.node())));
+    return new OperatorMessage.Retiring(ask.id(), progress(turn, retiring.get(ask.node())));
   }
 
   /** Of all that retire, by name. */

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.master.metadata;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsEvent;
@@ -54,7 +55,7 @@ public final class AppendRules {
               ask.keep()));
     }
     if (file.isPacked()) {
-      return Decision.answer(new GfsMessage.StillPacked(ask.id(), file.status()));
+      return Decision.answer(new PackMessage.StillPacked(ask.id(), file.status()));
     }
     long draftId = state.nextFileId();
     long keep = ask.keep() < 0 ? file.length() : ask.keep();

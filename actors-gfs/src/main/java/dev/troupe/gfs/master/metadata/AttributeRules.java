@@ -1,12 +1,12 @@
 package dev.troupe.gfs.master.metadata;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsEvent;
-import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Refused;
-import dev.troupe.gfs.GfsMessage.SetAttributes;
-import dev.troupe.gfs.GfsMessage.SetReplication;
+import dev.troupe.gfs.protocol.AttributeMessage.SetAttributes;
+import dev.troupe.gfs.protocol.AttributeMessage.SetReplication;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
@@ -38,7 +38,7 @@ public final class AttributeRules {
     }
     FileEntry file = names.file(entry.fileId());
     return file.isPacked() && file.replication() != ask.replication()
-        ? Decision.answer(new GfsMessage.StillPacked(ask.id(), file.status()))
+        ? Decision.answer(new PackMessage.StillPacked(ask.id(), file.status()))
         : Decision.done(ask.id(), new GfsEvent.ReplicationSet(file.id(), ask.replication()));
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.gfs.master.metadata;
 
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.ListFolder;
 import dev.troupe.gfs.GfsMessage.Listing;
@@ -37,9 +39,9 @@ public final class Reads {
     return request instanceof Stat
         || request instanceof ListFolder
         || request instanceof Locate
-        || request instanceof GfsMessage.FindObject
-        || request instanceof GfsMessage.ListObjects
-        || request instanceof GfsMessage.Summarize
+        || request instanceof ObjectMessage.FindObject
+        || request instanceof ObjectMessage.ListObjects
+        || request instanceof AttributeMessage.Summarize
         || request instanceof GfsMessage.ListDeleted;
   }
 
@@ -57,13 +59,13 @@ public final class Reads {
   }
 
   /** Each folder keeps its totals, so this takes no time for the files. */
-  public static GfsMessage.Answer summarize(Namespace names, GfsMessage.Summarize ask) {
+  public static GfsMessage.Answer summarize(Namespace names, AttributeMessage.Summarize ask) {
     String text = NamespacePathRules.normal(ask.path());
     Optional<Refused> refused = cannotFind(names, ask.id(), text);
     if (refused.isPresent()) {
       return refused.get();
     }
-    return new GfsMessage.Summary(
+    return new AttributeMessage.Summary(
         ask.id(), names.totals(names.entry(NamespacePath.of(text))).summary());
   }
 

@@ -1,14 +1,14 @@
 package dev.troupe.gfs.master.packs;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.GfsEvent;
-import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.GfsMessage.MovePacked;
-import dev.troupe.gfs.GfsMessage.OpenPack;
-import dev.troupe.gfs.GfsMessage.PublishPacked;
+import dev.troupe.gfs.protocol.PackMessage.MovePacked;
+import dev.troupe.gfs.protocol.PackMessage.OpenPack;
+import dev.troupe.gfs.protocol.PackMessage.PublishPacked;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Status;
-import dev.troupe.gfs.GfsMessage.Unpack;
+import dev.troupe.gfs.protocol.PackMessage.Unpack;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.Bundles;
@@ -37,9 +37,9 @@ public final class PackRules {
   private PackRules() {}
 
   /** The terms for writers. A file must also fit into one chunk of its own. */
-  static GfsMessage.Packing terms(GfsSettings settings, long id) {
+  static PackMessage.Packing terms(GfsSettings settings, long id) {
     int most = (int) Math.min(settings.packs().maxFileSize(), settings.chunkSize());
-    return new GfsMessage.Packing(
+    return new PackMessage.Packing(
         id, most, settings.replication(), settings.packs().closeAfter().toMillis() / 4);
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.master.packs;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
@@ -61,16 +62,16 @@ public final class Packs {
    *
    * @param isFull whether no chunkserver has so many bytes free
    */
-  public Decision decide(Turn turn, GfsMessage.PackRequest request, LongPredicate isFull) {
+  public Decision decide(Turn turn, PackMessage.PackRequest request, LongPredicate isFull) {
     Metadata state = turn.state();
-    if (request instanceof GfsMessage.PublishPacked ask) {
+    if (request instanceof PackMessage.PublishPacked ask) {
       return PackRules.publish(settings, state, ask, turn.millis());
-    } else if (request instanceof GfsMessage.Unpack ask) {
+    } else if (request instanceof PackMessage.Unpack ask) {
       return PackRules.unpack(state, ask);
-    } else if (request instanceof GfsMessage.MovePacked ask) {
+    } else if (request instanceof PackMessage.MovePacked ask) {
       return PackRules.move(state, ask);
     }
-    GfsMessage.OpenPack ask = (GfsMessage.OpenPack) request;
+    PackMessage.OpenPack ask = (PackMessage.OpenPack) request;
     // Writers leave the last room to compaction, so that it seldom has to overdraw a disk.
     boolean allowed =
         ask.replication() == 0
@@ -84,7 +85,7 @@ public final class Packs {
 
   /** Whether it has told the client to unpack a file first. That is not logged: it asks again. */
   public static boolean holdsBack(Turn turn, GfsMessage.MasterRequest request, Decision decision) {
-    if (!(decision.answer() instanceof GfsMessage.StillPacked packed)) {
+    if (!(decision.answer() instanceof PackMessage.StillPacked packed)) {
       return false;
     }
     Address client = request.replyTo();

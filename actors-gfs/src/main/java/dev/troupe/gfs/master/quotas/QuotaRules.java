@@ -1,11 +1,12 @@
 package dev.troupe.gfs.master.quotas;
 
+import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.MakeFolder;
-import dev.troupe.gfs.GfsMessage.QuotaListing;
+import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
 import dev.troupe.gfs.GfsMessage.Refused;
-import dev.troupe.gfs.GfsMessage.SetQuota;
+import dev.troupe.gfs.protocol.AttributeMessage.SetQuota;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
@@ -105,7 +106,7 @@ public final class QuotaRules {
     return new Decision(events, made.answer());
   }
 
-  public GfsMessage.Answer list(Namespace names, GfsMessage.Summarize ask) {
+  public GfsMessage.Answer list(Namespace names, AttributeMessage.Summarize ask) {
     String path = NamespacePathRules.normal(ask.path());
     Optional<String> problem = NamespacePathRules.problem(path);
     if (problem.isPresent()) {

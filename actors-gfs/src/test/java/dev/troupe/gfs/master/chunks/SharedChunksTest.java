@@ -8,7 +8,7 @@ import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Purge;
-import dev.troupe.gfs.GfsMessage.SetReplication;
+import dev.troupe.gfs.protocol.AttributeMessage.SetReplication;
 import dev.troupe.gfs.GfsMessage.Snapshot;
 import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Status;

@@ -2,6 +2,8 @@ package dev.troupe.gfs.master.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.master.Setup;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsEvent;
@@ -126,7 +128,7 @@ class CheckpointsTest {
   private Answer makeBucket(String path) {
     return ask(
         id ->
-            new GfsMessage.PutObject(
+            new ObjectMessage.PutObject(
                 CLIENT,
                 id,
                 new ObjectKey(path, ""),
@@ -194,8 +196,8 @@ class CheckpointsTest {
   private void restartAndFindAll() {
     sim.node("master").crash();
     sim.node("master").restart();
-    Answer sum = ask(id -> new GfsMessage.Summarize(CLIENT, id, "/many"));
-    assertThat(((GfsMessage.Summary) sum).content().folders()).isEqualTo(folders + 1);
+    Answer sum = ask(id -> new AttributeMessage.Summarize(CLIENT, id, "/many"));
+    assertThat(((AttributeMessage.Summary) sum).content().folders()).isEqualTo(folders + 1);
   }
 
   @Test

@@ -2,12 +2,13 @@ package dev.troupe.gfs.master.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.protocol.PackMessage;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
-import dev.troupe.gfs.GfsMessage.MovePacked;
-import dev.troupe.gfs.GfsMessage.OpenPack;
+import dev.troupe.gfs.protocol.PackMessage.MovePacked;
+import dev.troupe.gfs.protocol.PackMessage.OpenPack;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.GfsSettings;
@@ -73,7 +74,7 @@ class PackRulesTest {
     return turn.state().names();
   }
 
-  private Answer ask(GfsMessage.PackRequest request) {
+  private Answer ask(PackMessage.PackRequest request) {
     Decision decision = packs.decide(turn, request, bytes -> full);
     decision.events().forEach(turn::record);
     return decision.answer();
@@ -87,7 +88,7 @@ class PackRulesTest {
 
   private Answer publish(long pack, int offset, int length, String path) {
     return ask(
-        new GfsMessage.PublishPacked(
+        new PackMessage.PublishPacked(
             CLIENT, 1, new PackRange(pack, offset, length), 0, path, false));
   }
 

@@ -1,0 +1,2 @@
+/** The conversations beyond the paper. Those of the paper are in {@code GfsMessage}. */
+package dev.troupe.gfs.protocol;
