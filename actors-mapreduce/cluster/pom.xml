@@ -43,7 +43,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- JVMs for a next job rehearse for seconds, and most tests have no next job. -->
+            <!-- JVMs for a next job train for seconds, and most tests have no next job. -->
             <troupe.mapreduce.task.keep-warm>0</troupe.mapreduce.task.keep-warm>
           </systemPropertyVariables>
         </configuration>

@@ -69,7 +69,7 @@ class FloorsTest {
           .or(resideInAPackage("dev.troupe.raft"))
           .or(
               resideInAnyPackage(
-                  "dev.troupe.gfs", "dev.troupe.gfs.[master|chunkserver|client|common].."))
+                  "dev.troupe.gfs", "dev.troupe.gfs.[master|chunkserver|client|common|protocol].."))
           .or(
               resideInAnyPackage(
                   "dev.troupe.mapreduce",
@@ -356,7 +356,7 @@ class FloorsTest {
     assertThat(HOUSE.that(PLAYED))
         .extracting(JavaClass::getName)
         .contains(
-            "dev.troupe.gfs.master.Desk",
+            "dev.troupe.gfs.master.ActiveMaster",
             "dev.troupe.gfs.master.chunks.Leases",
             "dev.troupe.mapreduce.coordinator.Scheduler");
   }

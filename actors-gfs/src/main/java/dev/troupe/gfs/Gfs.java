@@ -1,6 +1,6 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.client.Streams;
+import dev.troupe.gfs.client.ConnectedGfs;
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.objects.ObjectStore;
@@ -51,7 +51,7 @@ public interface Gfs extends AutoCloseable {
 
   /** The same, with clock and chance of the caller's. */
   static Gfs connect(ActorSystem<?> system, GfsClientWorld world) {
-    return new Streams(system, world);
+    return new ConnectedGfs(system, world);
   }
 
   /** Makes a folder, and those above it that are missing; one that is there already is fine. */

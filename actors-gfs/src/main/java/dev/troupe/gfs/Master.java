@@ -2,7 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.BatchQueue;
-import dev.troupe.gfs.master.Desk;
+import dev.troupe.gfs.master.ActiveMaster;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Upgrade;
 import dev.troupe.gfs.master.log.LogPosition;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The master (§2.3). Its operation log is its journal (§2.6.3), in the plugins of {@link
  * MastersJournal}. It begins with the state that the {@link Standby} has read, and then it is
- * active: {@link Desk}. The {@code CheckpointWriter} saves that state beside it.
+ * active: {@link ActiveMaster}. The {@code CheckpointWriter} saves that state beside it.
  *
  * <p>It takes a batch at a time from {@link BatchQueue}, which stands before it: so one sync, or
  * one confirmation of its lead, serves all that came while the last one was under way. It lives
@@ -64,7 +64,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   private final Address self;
   private final ActorRef<MasterCommand> queue;
   private ActorContext<Batch> context;
-  private Desk desk;
+  private ActiveMaster active;
   private Upgrade upgrade;
   private long sinceNanos;
 
@@ -186,14 +186,14 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     expectChunkServers(turn, batch);
     for (GfsMessage.ToMaster message : batch.messages()) {
       if (upgrade.admits(turn, message)) {
-        desk.take(turn, message);
+        active.take(turn, message);
       }
     }
     if (batch.tick()) {
-      desk.tick(turn);
+      active.tick(turn);
     }
-    desk.goOn(turn);
-    MasterStatus status = batch.tick() ? desk.status(turn) : null;
+    active.goOn(turn);
+    MasterStatus status = batch.tick() ? active.status(turn) : null;
     if (!turn.changesNothing()) {
       // The journal refuses the writes of a replaced master, which is as good as a confirmation.
       decided = turn.state();
@@ -213,7 +213,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     if (turn.nanos() - sinceNanos < setup.settings().master().missingAfter().toNanos()
         && batch.messages().stream().anyMatch(GfsMessage.AskLease.class::isInstance)) {
       for (String node : setup.peers().expected()) {
-        desk.take(turn, new GfsMessage.NodeReachable(node, true));
+        active.take(turn, new GfsMessage.NodeReachable(node, true));
       }
     }
   }
@@ -255,8 +255,8 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   private void onRecovered() {
     position.require(lastSequenceNumber(context));
     long nanos = setup.clock().monotonicNanos();
-    desk = new Desk(setup.settings(), setup.peers(), self, setup.random(), nanos);
-    desk.auditTo(Audit.get(context.getSystem()));
+    Audit audit = Audit.get(context.getSystem());
+    active = new ActiveMaster(setup.settings(), setup.peers(), self, setup.random(), audit, nanos);
     sinceNanos = nanos;
     upgrade = new Upgrade(setup.settings(), setup.peers(), nanos);
     queue.tell(new BatchQueue.Ready(null, position));

@@ -2,9 +2,10 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.net.audit.Audit;
 import dev.troupe.gfs.protocol.OperatorMessage;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.gfs.master.Desk;
+import dev.troupe.gfs.master.ActiveMaster;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.ChunkHolders;
@@ -156,19 +157,19 @@ class FormerReleaseTest {
   @Test
   void theHoldersOfFormerChunksAreLearnedAndUntilThenNobodyMayLeave() {
     Address master = new Address("n0", "", 0, GfsActors.MASTER);
-    Desk desk =
-        new Desk(GfsSettings.of(ConfigFactory.load()), Peers.UPGRADED, master, new Random(1), 0);
+    ActiveMaster active =
+        new ActiveMaster(GfsSettings.of(ConfigFactory.load()), Peers.UPGRADED, master, new Random(1), new Audit(), 0);
     Turn turn = new Turn(formerState(), Duration.ofSeconds(1).toNanos(), 1);
-    desk.take(turn, new OperatorMessage.Retire(master, 1, "n2"));
-    desk.tick(turn);
-    assertThat(desk.status(turn).retiring().get(0).mayLeave()).isFalse();
+    active.take(turn, new OperatorMessage.Retire(master, 1, "n2"));
+    active.tick(turn);
+    assertThat(active.status(turn).retiring().get(0).mayLeave()).isFalse();
 
     Address holder = new Address("n1", "", 0, GfsActors.CHUNK_SERVER);
     List<ReplicaReport> replicas = List.of(new ReplicaReport(70, 1, 9));
-    desk.take(turn, new GfsMessage.Register(holder, 1, "", 0, true, replicas));
-    desk.tick(turn);
+    active.take(turn, new GfsMessage.Register(holder, 1, "", 0, true, replicas));
+    active.tick(turn);
 
     assertThat(turn.state().holders().of(turn.state().chunk(70))).containsExactly("n1");
-    assertThat(desk.status(turn).retiring().get(0).mayLeave()).isTrue();
+    assertThat(active.status(turn).retiring().get(0).mayLeave()).isTrue();
   }
 }

@@ -8,7 +8,7 @@ import dev.troupe.gfs.protocol.OperatorMessage.Checked;
 import dev.troupe.gfs.LargeCluster.Result;
 import dev.troupe.gfs.LargeCluster.Size;
 import dev.troupe.gfs.master.FileCheck;
-import dev.troupe.gfs.master.chunks.Arrivals;
+import dev.troupe.gfs.master.chunks.ExpectedServers;
 import dev.troupe.gfs.master.chunks.Locations;
 import dev.troupe.gfs.master.chunks.Servers;
 import dev.troupe.gfs.master.metadata.Turn;
@@ -26,7 +26,7 @@ class LargeClusterTest {
   void aCheckGoesOnInTheMiddleOfAFile() {
     GfsSettings settings = GfsSettings.of(ConfigFactory.load());
     Servers none = new Servers(settings);
-    Locations locations = new Locations(settings, none, new Arrivals(settings), 0);
+    Locations locations = new Locations(settings, none, new ExpectedServers(settings), 0);
     Turn turn = new Turn(new ModelLayout(10, 12_000).state(), Duration.ofHours(1).toNanos(), 0);
     List<FileHealth> found = new ArrayList<>();
     Checked last = new Checked(0, null, true, "", null);

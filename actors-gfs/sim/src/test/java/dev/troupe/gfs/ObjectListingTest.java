@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.master.ListingFigures;
-import dev.troupe.gfs.master.metadata.Lazily;
+import dev.troupe.gfs.master.metadata.LazyIterators;
 import dev.troupe.gfs.objects.ListQuery;
 import dev.troupe.gfs.objects.ListRules;
 import dev.troupe.gfs.objects.ObjectKey;
@@ -100,7 +100,7 @@ class ObjectListingTest {
                   rows.incrementAndGet();
                   Object result = method.invoke(names, args);
                   return result instanceof Iterator<?> all
-                      ? Lazily.takeWhile(all, row -> rows.incrementAndGet() > 0)
+                      ? LazyIterators.takeWhile(all, row -> rows.incrementAndGet() > 0)
                       : result;
                 });
     for (String delimiter : List.of("", "/", ".")) {

@@ -22,7 +22,7 @@ final class Draining extends State {
 
   @Override
   void tellMaster() {
-    duties.heartbeat();
+    dispatcher.heartbeat();
   }
 
   @Override
@@ -33,7 +33,7 @@ final class Draining extends State {
 
   @Override
   Behavior<Input> tick() {
-    if (duties.isIdle()) {
+    if (dispatcher.isIdle()) {
       world.awaitingDrain.forEach(asker -> asker.tell(Done.getInstance()));
       world.awaitingDrain.clear();
     }

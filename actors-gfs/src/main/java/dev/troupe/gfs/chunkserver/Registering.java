@@ -11,16 +11,16 @@ final class Registering extends State {
   Registering(
       ActorContext<Input> context,
       World world,
-      Duties duties,
+      Dispatcher dispatcher,
       Ticker timer,
       Consumer<ChunkServerStatus> watcher) {
-    super(context, world, duties, timer, watcher);
-    duties.reports.begin();
+    super(context, world, dispatcher, timer, watcher);
+    dispatcher.reports.begin();
   }
 
   Registering(State before) {
     super(before);
-    duties.reports.begin();
+    dispatcher.reports.begin();
   }
 
   @Override
@@ -30,14 +30,14 @@ final class Registering extends State {
 
   @Override
   void tellMaster() {
-    if (duties.reports.offer()) {
-      duties.heartbeat();
+    if (dispatcher.reports.offer()) {
+      dispatcher.heartbeat();
     }
   }
 
   @Override
   void heartbeatAnswered() {
-    duties.reports.heartbeatAnswered();
+    dispatcher.reports.heartbeatAnswered();
   }
 
   @Override

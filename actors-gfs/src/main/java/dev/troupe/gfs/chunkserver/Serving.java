@@ -19,7 +19,7 @@ final class Serving extends State {
 
   @Override
   void tellMaster() {
-    duties.heartbeat(answered ? world.settings.heartbeat().dividedBy(4) : Duration.ZERO);
+    dispatcher.heartbeat(answered ? world.settings.heartbeat().dividedBy(4) : Duration.ZERO);
     answered = false;
   }
 

@@ -148,8 +148,8 @@ public record Startup(
         return Behaviors.same();
       }
       Ticker timer = new Ticker(timers);
-      Duties duties = new Duties(world);
-      return new Registering(context, world, duties, timer, watcher).begin();
+      Dispatcher dispatcher = new Dispatcher(world);
+      return new Registering(context, world, dispatcher, timer, watcher).begin();
     }
 
     private Behavior<Input> drain(Drain drain) {

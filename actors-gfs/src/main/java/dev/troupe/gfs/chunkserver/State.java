@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  */
 abstract class State extends AbstractBehavior<Input> {
   final World world;
-  final Duties duties;
+  final Dispatcher dispatcher;
   private final Ticker timer;
   private final Consumer<ChunkServerStatus> watcher;
   private long beatAt;
@@ -31,18 +31,18 @@ abstract class State extends AbstractBehavior<Input> {
   State(
       ActorContext<Input> context,
       World world,
-      Duties duties,
+      Dispatcher dispatcher,
       Ticker timer,
       Consumer<ChunkServerStatus> watcher) {
     super(context);
     this.world = world;
-    this.duties = duties;
+    this.dispatcher = dispatcher;
     this.timer = timer;
     this.watcher = watcher;
   }
 
   State(State before) {
-    this(before.getContext(), before.world, before.duties, before.timer, before.watcher);
+    this(before.getContext(), before.world, before.dispatcher, before.timer, before.watcher);
   }
 
   /** Is in this state from now on, and lets the master know. */
@@ -69,7 +69,7 @@ abstract class State extends AbstractBehavior<Input> {
 
   /** Any message may have begun work that needs ticks. */
   private Behavior<Input> awake(Behavior<Input> next) {
-    if (duties.needTicks()) {
+    if (dispatcher.needTicks()) {
       timer.onWork();
     }
     return next;
@@ -78,7 +78,7 @@ abstract class State extends AbstractBehavior<Input> {
   private Behavior<Input> onTick() {
     timer.onTick();
     Behavior<Input> next = tick();
-    if (!duties.needTicks()) {
+    if (!dispatcher.needTicks()) {
       timer.restFor(world.settings.heartbeat().minusNanos(world.now() - beatAt));
     }
     return next;
@@ -100,11 +100,11 @@ abstract class State extends AbstractBehavior<Input> {
       world.master = answer.master();
       return new Registering(this).begin();
     } else if (message instanceof HeartbeatSeen answer && isOurs(answer.master(), answer.life())) {
-      duties.seen(answer);
+      dispatcher.seen(answer);
       heartbeatAnswered();
       return this;
     }
-    duties.take(message);
+    dispatcher.take(message);
     return this;
   }
 
@@ -130,7 +130,7 @@ abstract class State extends AbstractBehavior<Input> {
   }
 
   Behavior<Input> tick() {
-    duties.tick();
+    dispatcher.tick();
     if (world.mustRegister) {
       world.mustRegister = false;
       return new Registering(this).begin();
@@ -143,17 +143,17 @@ abstract class State extends AbstractBehavior<Input> {
 
   private void beat() {
     beatAt = world.now();
-    duties.measure();
+    dispatcher.measure();
     if (world.folderUnreadable) {
       // Silent, it is a node that is down to the master, which waits before it replaces replicas.
-      watcher.accept(duties.status(ChunkServerStatus.WITHOUT_FOLDER));
+      watcher.accept(dispatcher.status(ChunkServerStatus.WITHOUT_FOLDER));
       return;
     }
-    duties.inspect();
+    dispatcher.inspect();
     if (world.master != null) {
       tellMaster();
     }
-    watcher.accept(duties.status(state()));
+    watcher.accept(dispatcher.status(state()));
   }
 
   Behavior<Input> drain(Drain drain) {

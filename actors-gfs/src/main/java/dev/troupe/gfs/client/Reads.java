@@ -65,7 +65,7 @@ final class Reads {
         : committed(file.path(), file, last).thenApply(bytes -> last * file.chunkSize() + bytes);
   }
 
-  /** Up to where records are read, see {@code Lengths}. */
+  /** Up to where records are read, see {@code CommittedLengths}. */
   private CompletionStage<Long> committed(String path, FileStatus file, int chunk) {
     if (file.length() >= (chunk + 1L) * file.chunkSize()) {
       // A replica of an older version may be full too, with padding in the place of records (§4.5).

@@ -3,7 +3,7 @@ package dev.troupe.gfs.master;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.master.metadata.AppendRules;
 import dev.troupe.gfs.master.metadata.FileEntry;
-import dev.troupe.gfs.master.metadata.Lazily;
+import dev.troupe.gfs.master.metadata.LazyIterators;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
 import dev.troupe.gfs.master.metadata.NamespacePath;
@@ -29,7 +29,7 @@ record NamespaceObjects(Namespace names) implements ObjectNames {
 
   @Override
   public Iterator<Child> children(long folder, String from) {
-    return Lazily.map(
+    return LazyIterators.map(
         names.children(-folder, from).iterator(),
         child -> new Child(child.name(), child.entry().id()));
   }

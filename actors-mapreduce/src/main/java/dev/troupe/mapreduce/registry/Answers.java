@@ -20,7 +20,7 @@ public final class Answers {
 
   private final Network network;
   private final JobStatuses standing;
-  private final Askers askers = new Askers();
+  private final StatusRequests requests = new StatusRequests();
   private List<String> resumed = List.of();
 
   public Answers(Network network, JobStatuses standing) {
@@ -30,7 +30,7 @@ public final class Answers {
 
   /** At each recovery of the registry. */
   public void beginAnew(List<String> resumedJobs) {
-    askers.clear();
+    requests.clear();
     resumed = resumedJobs;
   }
 
@@ -57,12 +57,12 @@ public final class Answers {
       status(state, ask, ask.job());
     }
     if (isJob || state.chains().containsKey(ask.job())) {
-      askers.add(ask);
+      requests.add(ask);
     }
   }
 
   public void tellEnd(RegistryState state, String job) {
-    askers.take(job).forEach(ask -> status(state, ask, job));
+    requests.take(job).forEach(ask -> status(state, ask, job));
   }
 
   /** Answers a submission under an id that the registry knows. */

@@ -114,7 +114,7 @@ public final class InputCheck {
             .filter(file -> file.length() > 0 && !filter.excludesFolder(file.path()))
             .toList();
     checkFiles(files);
-    return new InputDoubts(source, job, components).of(input, files);
+    return new SampleWarnings(source, job, components).of(input, files);
   }
 
   private void checkFiles(List<FileTree.Entry> files) {

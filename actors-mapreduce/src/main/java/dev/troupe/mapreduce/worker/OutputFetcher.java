@@ -99,7 +99,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
   private final Folder folder;
   private final LocalDisk disk;
   private final FileChannel file;
-  private final ActorRef<FetchNews> owner;
+  private final ActorRef<FetchEvent> owner;
   private final TimerScheduler<Command> timers;
   private final Address self;
   private final ReduceInput input;
@@ -127,7 +127,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
       WorkerSetup setup,
       Path path,
       FileChannel file,
-      ActorRef<FetchNews> owner) {
+      ActorRef<FetchEvent> owner) {
     super(context);
     this.timers = timers;
     this.reduce = order.attempt();
@@ -155,7 +155,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
    * @param file the same, open; closed with this actor
    */
   static Behavior<Command> create(
-      RunReduce order, WorkerSetup setup, Path path, FileChannel file, ActorRef<FetchNews> owner) {
+      RunReduce order, WorkerSetup setup, Path path, FileChannel file, ActorRef<FetchEvent> owner) {
     return Behaviors.withTimers(
         timers ->
             Behaviors.setup(
@@ -187,7 +187,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     // Each reduce task begins elsewhere, so that they do not all ask the same node first.
     Collections.rotate(nodes, reduce.task().number());
     nodes.forEach(this::learn);
-    owner.tell(new FetchNews.Missing(List.of(), known));
+    owner.tell(new FetchEvent.Missing(List.of(), known));
     return goOn();
   }
 
@@ -221,7 +221,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     }
     if (expectsAll && Stream.of(queued, asked, linking, paused).allMatch(Set::isEmpty)) {
       expectsAll = false;
-      owner.tell(new FetchNews.Missing(input.missing(AttemptReport.MOST_MISSING), known));
+      owner.tell(new FetchEvent.Missing(input.missing(AttemptReport.MOST_MISSING), known));
     }
     return this;
   }
@@ -343,7 +343,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
       getContext().pipeToSelf(disk.run(() -> write(writes)), (done, why) -> new Written(why));
     }
     if (!batch.parts().isEmpty()) {
-      owner.tell(new FetchNews.Progress(input.part()));
+      owner.tell(new FetchEvent.Progress(input.part()));
     }
   }
 
@@ -362,7 +362,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
   private Behavior<Command> onWritten(Written written) {
     writing--;
     if (written.failure() != null) {
-      owner.tell(new FetchNews.Broken(written.failure()));
+      owner.tell(new FetchEvent.Broken(written.failure()));
       return Behaviors.stopped();
     }
     return goOn();

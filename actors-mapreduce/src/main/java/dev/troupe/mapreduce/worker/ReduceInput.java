@@ -114,8 +114,8 @@ final class ReduceInput {
   }
 
   /** The order of a key's values rests on that of the segments, however they have come. */
-  FetchNews.Complete complete() {
-    return new FetchNews.Complete(
+  FetchEvent.Complete complete() {
+    return new FetchEvent.Complete(
         segments.stream().sorted(Comparator.comparingInt(Segment::map)).toList(), attempts);
   }
 }

@@ -86,7 +86,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
   private final LocalDisk disk;
   private final Path path;
   private final FileChannel file;
-  private final ActorRef<FetchNews> owner;
+  private final ActorRef<FetchEvent> owner;
   private final Address self;
   private final SortedMap<Integer, Source> sources = new TreeMap<>();
   private final ArrayDeque<Source> turns = new ArrayDeque<>();
@@ -104,7 +104,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
       WorkerSetup setup,
       Path path,
       FileChannel file,
-      ActorRef<FetchNews> owner) {
+      ActorRef<FetchEvent> owner) {
     super(context);
     this.reduce = reduce;
     this.setup = setup;
@@ -139,7 +139,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
       WorkerSetup setup,
       Path path,
       FileChannel file,
-      ActorRef<FetchNews> owner) {
+      ActorRef<FetchEvent> owner) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(
@@ -192,7 +192,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
         && writing == 0
         && sources.values().stream().allMatch(all -> all.written == all.output.length())) {
       complete = true;
-      owner.tell(new FetchNews.Complete(segments(), new int[0]));
+      owner.tell(new FetchEvent.Complete(segments(), new int[0]));
     }
   }
 
@@ -267,7 +267,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
   private Behavior<Command> onWritten(Written written) {
     writing--;
     if (written.failure() != null) {
-      owner.tell(new FetchNews.Broken(written.failure()));
+      owner.tell(new FetchEvent.Broken(written.failure()));
       return Behaviors.stopped();
     }
     Source source = sources.get(written.piece().map());
@@ -275,7 +275,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
       int length = length(source, written.piece().offset());
       source.written += length;
       bytes += length;
-      owner.tell(new FetchNews.Progress((double) bytes / total));
+      owner.tell(new FetchEvent.Progress((double) bytes / total));
     }
     goOn();
     return this;
@@ -326,7 +326,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
         missing.add(new MissingOutput(source.output.map(), source.output.attempt(), source.gone));
       }
     }
-    owner.tell(new FetchNews.Missing(missing, 0));
+    owner.tell(new FetchEvent.Missing(missing, 0));
   }
 
   private Behavior<Command> onMoved(Moved moved) {

@@ -47,7 +47,7 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
 
   private record Opened(Path folder, Path path, FileChannel file) implements Command {}
 
-  private record Fetching(FetchNews news) implements Command {}
+  private record Fetching(FetchEvent news) implements Command {}
 
   private record Ended(AttemptWork.Result result, Throwable failure) implements Command {}
 
@@ -70,7 +70,7 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   /** What was fetched, from when it is whole until the task has a slot. */
   private List<Segment> input;
 
-  /** As {@link FetchNews.Complete#attempts}. */
+  /** As {@link FetchEvent.Complete#attempts}. */
   private int[] mapAttempts = {};
 
   private boolean fetches;
@@ -164,7 +164,7 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   private Behavior<Command> onOpened(Opened opened) {
     folder = opened.folder();
     RunReduce reduce = (RunReduce) order;
-    ActorRef<FetchNews> news = getContext().messageAdapter(FetchNews.class, Fetching::new);
+    ActorRef<FetchEvent> news = getContext().messageAdapter(FetchEvent.class, Fetching::new);
     if (order.isCurrent()) {
       outputFetcher =
           getContext()
@@ -199,25 +199,25 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
     segmentFetcher = null;
   }
 
-  private Behavior<Command> onFetching(FetchNews news) {
+  private Behavior<Command> onFetching(FetchEvent news) {
     if (!hasFetcher()) {
       return this;
     }
-    if (news instanceof FetchNews.Progress progress) {
+    if (news instanceof FetchEvent.Progress progress) {
       return onProgress(0.5 * Math.min(1, progress.part()));
-    } else if (news instanceof FetchNews.Missing missing) {
+    } else if (news instanceof FetchEvent.Missing missing) {
       known = missing.known();
       tell(AttemptState.RUNNING, report.part(), missing.outputs(), null, null);
-    } else if (news instanceof FetchNews.Complete complete) {
+    } else if (news instanceof FetchEvent.Complete complete) {
       return onFetched(complete);
-    } else if (news instanceof FetchNews.Broken broken) {
+    } else if (news instanceof FetchEvent.Broken broken) {
       stopFetching();
       return onEnded(new Ended(null, broken.failure()));
     }
     return this;
   }
 
-  private Behavior<Command> onFetched(FetchNews.Complete complete) {
+  private Behavior<Command> onFetched(FetchEvent.Complete complete) {
     stopFetching();
     input = complete.segments();
     mapAttempts = complete.attempts();

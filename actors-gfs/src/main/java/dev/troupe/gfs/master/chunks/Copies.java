@@ -59,7 +59,7 @@ public final class Copies {
   private final Versions chunks;
   private final RandomGenerator random;
   private final ChunkSweep sweep = new ChunkSweep();
-  private final Census census = new Census();
+  private final UnderReplicatedChunks underReplicated = new UnderReplicatedChunks();
   private final TreeMap<Need, HandleSet> needs = new TreeMap<>();
   private final TreeMap<Long, Pause> pauses = new TreeMap<>();
 
@@ -88,8 +88,8 @@ public final class Copies {
     this.random = random;
   }
 
-  public Census census() {
-    return census;
+  public UnderReplicatedChunks underReplicated() {
+    return underReplicated;
   }
 
   /** Whether chunks wait for replicas only because chunkservers are busy. */
@@ -111,7 +111,7 @@ public final class Copies {
     repairWaits = false;
     if (!locations.takesFirstReports(turn)) {
       sweep(turn);
-      census.recheck(RECHECKED, handle -> look(turn, handle));
+      underReplicated.recheck(RECHECKED, handle -> look(turn, handle));
     }
     goOn(turn, TRIES_IN_A_TICK);
   }
@@ -122,7 +122,7 @@ public final class Copies {
     for (int i = 0; i < parts; i++) {
       sweep.next(turn.state(), part).forEach(chunk -> look(turn, chunk));
       if (sweep.isAtEnd()) {
-        census.isWhole();
+        underReplicated.isWhole();
         hurries = false;
         return;
       }
@@ -133,7 +133,7 @@ public final class Copies {
   public void look(Turn turn, long handle) {
     ChunkEntry chunk = turn.state().chunk(handle);
     if (chunk == null) {
-      census.forget(handle);
+      underReplicated.forget(handle);
     } else {
       look(turn, chunk);
     }
@@ -142,14 +142,14 @@ public final class Copies {
   private void look(Turn turn, ChunkEntry chunk) {
     FileEntry file = turn.state().names().file(chunk.fileId());
     if (chunk.isNew() || file.isDeleted()) {
-      census.forget(chunk.handle());
+      underReplicated.forget(chunk.handle());
       return;
     }
     List<Server> good = servers.withGood(chunk);
     if (learned < MOST_LEARNED && locations.learn(turn, chunk, file, good)) {
       learned++;
     }
-    census.count(turn, chunk, file, good, locations);
+    underReplicated.count(turn, chunk, file, good, locations);
     Pause pause = pauses.get(chunk.handle());
     if (pause != null && pause.replicas() < good.size() && good.size() < file.replication()) {
       pauses.remove(chunk.handle()); // The copy has succeeded, and the chunk needs another.

@@ -22,7 +22,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class Locations {
   private final GfsSettings settings;
   private final Servers servers;
-  private final Arrivals arrivals;
+  private final ExpectedServers expectedServers;
   private final long sinceNanos;
   private long tickNanos;
   private long awaitsUntilNanos;
@@ -33,10 +33,10 @@ public final class Locations {
   /**
    * @param sinceNanos when this life of the master began
    */
-  public Locations(GfsSettings settings, Servers servers, Arrivals arrivals, long sinceNanos) {
+  public Locations(GfsSettings settings, Servers servers, ExpectedServers expectedServers, long sinceNanos) {
     this.settings = settings;
     this.servers = servers;
-    this.arrivals = arrivals;
+    this.expectedServers = expectedServers;
     this.sinceNanos = sinceNanos;
     this.tickNanos = sinceNanos;
     this.reportsUntilNanos = sinceNanos;
@@ -95,7 +95,7 @@ public final class Locations {
   }
 
   private boolean expectsMore(long nanos) {
-    return arrivals.expectsMore(nanos)
+    return expectedServers.expectsMore(nanos)
         || servers.all().stream()
             .anyMatch(one -> one.measuring && !servers.isSuspected(one, nanos));
   }

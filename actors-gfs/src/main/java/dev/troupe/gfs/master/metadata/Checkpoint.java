@@ -67,16 +67,16 @@ public record Checkpoint(
   /** Each is made when it is asked for, and has about so many bytes. */
   public static Iterator<Piece> pieces(Metadata state, int bytes) {
     Iterator<Piece> pages =
-        Lazily.flatMap(
+        LazyIterators.flatMap(
             TABLES.iterator(),
             table ->
                 pieces(TABLES.indexOf(table), state.names().tables().of(table).pages(), bytes));
     Iterator<GivenAnswers.Given> answers = state.answers().oldestFirst();
-    return Lazily.generate(() -> pages.hasNext() ? pages.next() : piece(answers, bytes));
+    return LazyIterators.generate(() -> pages.hasNext() ? pages.next() : piece(answers, bytes));
   }
 
   private static Iterator<Piece> pieces(int table, Iterator<byte[]> pages, int bytes) {
-    return Lazily.generate(
+    return LazyIterators.generate(
         () -> {
           List<byte[]> some = new ArrayList<>();
           for (int taken = 0; taken < bytes && pages.hasNext(); ) {

@@ -79,7 +79,7 @@ public final class ChunkTable {
 
   private static Iterable<ChunkEntry> sharers(Tables tables, ChunkEntry chunk) {
     return () ->
-        Lazily.map(
+        LazyIterators.map(
             tables.of(Table.SHARERS).within(chunk.handle(), PackedTable.NONE).iterator(),
             row -> {
               Unpacker in = new Unpacker(row.name());

@@ -145,14 +145,14 @@ public final class DeletionRules {
   /** The deletions of a path and of those below it, from a hidden name on. */
   private static Iterator<Child> deletedAt(Namespace names, String path, String from) {
     String folder = NamespacePath.of(path).asFolder();
-    return Lazily.flatMap(
+    return LazyIterators.flatMap(
         List.of(folder + HiddenName.END_OF_PATH, folder + "/").iterator(),
         prefix -> named(names, prefix, from));
   }
 
   private static Iterator<Child> named(Namespace names, String prefix, String from) {
     String first = from.compareTo(prefix) > 0 ? from : prefix;
-    return Lazily.takeWhile(
+    return LazyIterators.takeWhile(
         names.children(FolderRow.HIDDEN, first).iterator(),
         child -> child.name().startsWith(prefix));
   }

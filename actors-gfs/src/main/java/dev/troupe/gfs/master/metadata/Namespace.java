@@ -115,7 +115,7 @@ public final class Namespace {
   public Iterable<Child> children(long folderId, String from) {
     Iterable<PackedTable.Row> rows = tables.of(Table.ENTRIES).within(folderId, Packer.encode(from));
     return () ->
-        Lazily.map(
+        LazyIterators.map(
             rows.iterator(),
             row -> new Child(Unpacker.decode(row.name()), Entry.unpack(row.value())));
   }

@@ -40,7 +40,7 @@ final class NamespaceWalk {
         }
       }
     }
-    return Lazily.generate(this::next);
+    return LazyIterators.generate(this::next);
   }
 
   private void enter(String path, Entry folder, String from) {

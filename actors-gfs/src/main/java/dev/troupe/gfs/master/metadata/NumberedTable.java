@@ -26,7 +26,7 @@ public final class NumberedTable<V> {
 
   /** Those with higher numbers, the lowest first. All numbers are above 0. */
   public Iterable<V> after(long number) {
-    return () -> Lazily.map(rowsAfter(number).iterator(), read);
+    return () -> LazyIterators.map(rowsAfter(number).iterator(), read);
   }
 
   Iterable<PackedTable.Row> rowsAfter(long number) {

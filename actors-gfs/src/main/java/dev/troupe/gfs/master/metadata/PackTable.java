@@ -19,7 +19,7 @@ public final class PackTable {
   public static Iterable<FileEntry> files(Namespace names, long packId) {
     Iterable<PackedTable.Row> rows =
         names.tables().of(Table.PACK_FILES).within(packId, PackedTable.NONE);
-    return () -> Lazily.map(rows.iterator(), row -> names.file(fileId(row)));
+    return () -> LazyIterators.map(rows.iterator(), row -> names.file(fileId(row)));
   }
 
   /** Up to so many files of a pack that have a path. */

@@ -184,7 +184,7 @@ public final class PackedTable {
 
   private Iterator<Row> rows(long number, byte[] name, long lastNumber) {
     Iterator<byte[]> pages = pagesFrom(number, name);
-    return Lazily.generate(
+    return LazyIterators.generate(
         new Supplier<Row>() {
           private PackedPage page;
 
@@ -215,7 +215,7 @@ public final class PackedTable {
     }
     List<Object> rest =
         Arrays.asList(branch.nodes).subList(branch.find(number, name), branch.nodes.length);
-    return Lazily.flatMap(rest.iterator(), child -> pagesFrom(child, number, name));
+    return LazyIterators.flatMap(rest.iterator(), child -> pagesFrom(child, number, name));
   }
 
   private static long heapBytes(byte[] page) {

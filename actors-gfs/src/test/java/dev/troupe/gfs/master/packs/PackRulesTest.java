@@ -2,6 +2,7 @@ package dev.troupe.gfs.master.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.net.audit.Audit;
 import dev.troupe.gfs.protocol.PackMessage;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsEvent;
@@ -16,7 +17,7 @@ import dev.troupe.gfs.common.Bundles;
 import dev.troupe.gfs.common.FileRow;
 import dev.troupe.gfs.common.PackContent;
 import dev.troupe.gfs.common.PackRange;
-import dev.troupe.gfs.master.Desk;
+import dev.troupe.gfs.master.ActiveMaster;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.Decision;
@@ -233,7 +234,7 @@ class PackRulesTest {
 
   private KryoMessage answer(GfsMessage.MasterRequest request) {
     Turn own = new Turn(turn.state(), 0, 1);
-    new Desk(settings, peers, CLIENT, new SplittableRandom(1), 0).take(own, request);
+    new ActiveMaster(settings, peers, CLIENT, new SplittableRandom(1), new Audit(), 0).take(own, request);
     List<KryoMessage> sent = new ArrayList<>();
     own.sendAll(
         new Network() {

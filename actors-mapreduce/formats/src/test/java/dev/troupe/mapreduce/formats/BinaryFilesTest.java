@@ -217,7 +217,7 @@ class BinaryFilesTest {
   }
 
   @Test
-  void theRehearsalRuns() throws Exception {
+  void theTrainingRuns() throws Exception {
     WarmUp.tables();
   }
 

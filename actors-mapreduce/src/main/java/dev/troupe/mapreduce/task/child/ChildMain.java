@@ -80,8 +80,8 @@ final class ChildMain {
     try {
       while (true) {
         ChildOrder order = orders.take();
-        if (order.isRehearsal()) {
-          rehearse(order);
+        if (order.isTraining()) {
+          train(order);
           continue;
         }
         ChildAnswer answer = answer(order);
@@ -103,13 +103,13 @@ final class ChildMain {
     System.gc();
   }
 
-  private void rehearse(ChildOrder order) {
-    Rehearsal.touchHeap(order.settings());
+  private void train(ChildOrder order) {
+    JitTraining.touchHeap(order.settings());
     try {
       switch (order.work()) {
-        case TEXT -> Rehearsal.run(orders::isEmpty);
-        case TABLES -> TableRehearsal.run(orders::isEmpty);
-        case PIPELINE -> PipelineRehearsal.run(orders::isEmpty);
+        case TEXT -> JitTraining.run(orders::isEmpty);
+        case TABLES -> TableTraining.run(orders::isEmpty);
+        case PIPELINE -> PipelineTraining.run(orders::isEmpty);
       }
     } catch (IOException | TaskFailure | InvalidJobException e) {
       // As in the warm-up; or the application has no Parquet.

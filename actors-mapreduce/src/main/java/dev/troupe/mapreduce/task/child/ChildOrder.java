@@ -10,13 +10,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a child JVM is told. An order without any of the first three asks for a {@link Rehearsal}.
+ * What a child JVM is told. An order without any of the first three asks for a {@link JitTraining}.
  *
  * @param map a map task to run
  * @param reduce a reduce task to run
  * @param giveUp says instead that the task that runs has taken too long, and how
  * @param classPathJobs whether a job without a jar sees the JVM's whole class path
- * @param work the kind of job that runs, or is to be rehearsed
+ * @param work the kind of job that runs, or is to be trained
  */
 record ChildOrder(
     Optional<MapTask> map,
@@ -26,7 +26,7 @@ record ChildOrder(
     boolean classPathJobs,
     Work work) {
 
-  /** Each kind has its own rehearsal. */
+  /** Each kind has its own training run. */
   enum Work {
     TEXT,
     TABLES,
@@ -40,12 +40,12 @@ record ChildOrder(
     }
   }
 
-  static ChildOrder toRehearse(EngineSettings settings, Work work) {
+  static ChildOrder toTrain(EngineSettings settings, Work work) {
     return new ChildOrder(
         Optional.empty(), Optional.empty(), Optional.empty(), settings, false, work);
   }
 
-  boolean isRehearsal() {
+  boolean isTraining() {
     return map.isEmpty() && reduce.isEmpty() && giveUp.isEmpty();
   }
 

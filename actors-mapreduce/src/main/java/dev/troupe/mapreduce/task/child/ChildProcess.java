@@ -41,7 +41,7 @@ final class ChildProcess {
   private Frames.Reader<ChildAnswer> answers;
   private Frames.Writer<ChildOrder> orders;
   private volatile boolean listening;
-  private boolean rehearsed;
+  private boolean trained;
 
   private ChildProcess(
       ProcessGroup group,
@@ -178,9 +178,9 @@ final class ChildProcess {
   }
 
   /** Sends this order if the JVM has started and has never got it. Does not wait. */
-  void rehearseOnce(ChildOrder order) {
-    if (!rehearsed && hasStarted()) {
-      rehearsed = true;
+  void trainOnce(ChildOrder order) {
+    if (!trained && hasStarted()) {
+      trained = true;
       try {
         send(order);
       } catch (IOException e) {

@@ -221,13 +221,13 @@ final class Children implements JobProcesses {
     return idle.add(new Idle(Optional.empty(), child, System.nanoTime() + keepWarm.toNanos()));
   }
 
-  /** Has the warm ones rehearse, unless that would take processors from a job. */
-  synchronized void rehearseIfIdle(ChildOrder order, long now) {
+  /** Has the warm ones train, unless that would take processors from a job. */
+  synchronized void trainIfIdle(ChildOrder order, long now) {
     if (busy == 0 && now - lastBusy > LONGEST_PAUSE.toNanos()) {
       underWay.clear();
     }
     if (busy == 0 && underWay.isEmpty() && now - lastBusy > IDLE.toNanos()) {
-      idle.stream().filter(Children::isWarm).forEach(one -> one.child.rehearseOnce(order));
+      idle.stream().filter(Children::isWarm).forEach(one -> one.child.trainOnce(order));
     }
   }
 

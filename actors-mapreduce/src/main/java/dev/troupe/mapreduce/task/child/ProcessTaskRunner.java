@@ -294,7 +294,7 @@ public final class ProcessTaskRunner implements TaskRunner {
     try {
       attempts.values().forEach(attempt -> attempt.check(now));
       children.endExpired(now);
-      children.rehearseIfIdle(ChildOrder.toRehearse(settings.engine(), lastWork), now);
+      children.trainIfIdle(ChildOrder.toTrain(settings.engine(), lastWork), now);
       scheduleChecks();
     } catch (RuntimeException e) {
       // Whatever it was, the other attempts are looked after the next time.

@@ -6,7 +6,7 @@ import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Convert;
-import dev.troupe.mapreduce.task.table.OtherDays;
+import dev.troupe.mapreduce.task.table.SiblingPartitions;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.Map;
 import org.apache.pekko.annotation.InternalApi;
@@ -33,6 +33,6 @@ public final class EmptyParts {
   /** Whether an output without rows keeps its first part, to show its columns. */
   public static boolean keepOne(JobSpec job) {
     return OutputKinds.isDelta(job.parameters())
-        || (!OtherDays.areBeside(job) && !WriteMode.of(job.parameters()).keepsRows());
+        || (!SiblingPartitions.areBeside(job) && !WriteMode.of(job.parameters()).keepsRows());
   }
 }

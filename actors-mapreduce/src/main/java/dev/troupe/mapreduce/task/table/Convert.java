@@ -51,7 +51,7 @@ public final class Convert implements Chain {
   /** With a column's name: the type that the user has chosen for it. */
   public static final String TYPE = "output.type.";
 
-  /** A table whose columns the output gets. Empty also leaves out the {@link OtherDays}. */
+  /** A table whose columns the output gets. Empty also leaves out the {@link SiblingPartitions}. */
   public static final String LIKE = "output.types-like";
 
   /** The chain's own output, which its last job does not know otherwise. */
@@ -224,7 +224,7 @@ public final class Convert implements Chain {
             && !given.containsKey(LIKE)
             && !OutputKinds.isDelta(given);
     Optional<String> model =
-        byDays ? OtherDays.lastFile(chain.backend().output(), chain.backend()) : Optional.empty();
+        byDays ? SiblingPartitions.lastFile(chain.backend().output(), chain.backend()) : Optional.empty();
     String table =
         like.isEmpty() && model.isEmpty() && chain.inputs().size() == 1
             ? chain.inputs().get(0)
@@ -295,10 +295,10 @@ public final class Convert implements Chain {
   static final class FindColumns implements Job, Mapper<Long, AnyRow, Nothing, String> {
     private Column found = TypeInference.NO_COLUMNS;
     private Source source = Source.HEADER;
-    private final OddValues odd = new OddValues();
+    private final Outliers outliers = new Outliers();
     private final Set<String> notedFolders = new TreeSet<>();
     private final Set<String> folderTexts = new TreeSet<>();
-    private Misfits misfits;
+    private TypeMismatches mismatches;
 
     @Override
     public void define(JobBuilder job) {
@@ -310,7 +310,7 @@ public final class Convert implements Chain {
     @Override
     public void begin(Context<Nothing, String> context) {
       if (context.parameters().asMap().containsKey(ConvertRules.REFRESHES)) {
-        misfits = new Misfits(FoundColumns.model(context.parameters()));
+        mismatches = new TypeMismatches(FoundColumns.model(context.parameters()));
       }
     }
 
@@ -318,9 +318,9 @@ public final class Convert implements Chain {
     public void map(Long position, AnyRow row, Context<Nothing, String> context) {
       Column type = row.type();
       found = TypeInference.merge(found, type);
-      odd.add(row, type);
-      if (misfits != null) {
-        misfits.add(row, type);
+      outliers.add(row, type);
+      if (mismatches != null) {
+        mismatches.add(row, type);
       }
       for (int i = 0; i < row.values().length; i++) {
         Column column = row.columns().get(i);
@@ -348,11 +348,11 @@ public final class Convert implements Chain {
                   source,
                   source == Source.JSON && ConvertRules.keepsJson(context.parameters())
                       ? Map.of()
-                      : odd.found(),
-                  odd.longFractions(),
+                      : outliers.found(),
+                  outliers.longFractions(),
                   List.copyOf(notedFolders),
                   List.copyOf(folderTexts),
-                  misfits == null ? List.of() : misfits.found())
+                  mismatches == null ? List.of() : mismatches.found())
               .toJson());
     }
   }

@@ -11,10 +11,10 @@ import java.util.TreeMap;
  * The columns of one file, as they travel between the tasks of {@link Convert}.
  *
  * @param row a record of the file's columns, and of its folders'
- * @param odd see {@link OddValues}, like {@code longFractions}
+ * @param odd see {@link Outliers}, like {@code longFractions}
  * @param notedFolders the columns of its folders whose types the file notes
  * @param folderTexts the other columns that only its folders give it
- * @param misfits the columns with a value that the type of the replaced table does not hold
+ * @param mismatches the columns with a value that the type of the replaced table does not hold
  */
 record FileColumns(
     Column row,
@@ -24,7 +24,7 @@ record FileColumns(
     List<String> longFractions,
     List<String> notedFolders,
     List<String> folderTexts,
-    List<String> misfits) {
+    List<String> mismatches) {
 
   /** Where the types come from. */
   enum Source {
@@ -41,7 +41,7 @@ record FileColumns(
   String toJson() {
     List<Object> plain = new ArrayList<>(row.toPlain());
     plain.addAll(
-        List.of(path, source.name(), odd, longFractions, notedFolders, folderTexts, misfits));
+        List.of(path, source.name(), odd, longFractions, notedFolders, folderTexts, mismatches));
     return PlainText.json(plain);
   }
 

@@ -25,7 +25,7 @@ final class TableColumns {
   private final Set<String> inferred = new HashSet<>();
   private final Map<String, String> odd = new HashMap<>();
   private final Set<String> longFractions = new HashSet<>();
-  private final Set<String> misfits = new HashSet<>();
+  private final Set<String> mismatches = new HashSet<>();
   private final Set<String> notedFolders = new HashSet<>();
   private final FolderTexts folders = new FolderTexts();
   private boolean onlyOfJobs = true;
@@ -45,7 +45,7 @@ final class TableColumns {
       return;
     }
     longFractions.addAll(file.longFractions());
-    misfits.addAll(file.misfits());
+    mismatches.addAll(file.mismatches());
     notedFolders.addAll(file.notedFolders());
     folders.add(file);
     onlyOfJobs &= file.isOfJob() && file.source() == Source.CSV;
@@ -106,9 +106,9 @@ final class TableColumns {
     return notedFolders.contains(folderColumn);
   }
 
-  /** See {@link FileColumns#misfits}. */
+  /** See {@link FileColumns#mismatches}. */
   boolean isMisfit(String column) {
-    return misfits.contains(column);
+    return mismatches.contains(column);
   }
 
   /** The counters that warn of columns whose types the user has not chosen. */

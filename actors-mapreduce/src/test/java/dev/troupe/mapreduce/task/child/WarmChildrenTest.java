@@ -224,29 +224,29 @@ class WarmChildrenTest {
     assertThat(runFromJar("other", CountsLoaders.class)).doesNotContainKey("1 in " + used);
   }
 
-  private boolean rehearses() {
+  private boolean trains() {
     return Stream.of(folder.resolve("children").toFile().listFiles())
         .map(child -> new File(child, "tmp").list())
-        .anyMatch(names -> names != null && Stream.of(names).anyMatch(n -> n.contains("rehears")));
+        .anyMatch(names -> names != null && Stream.of(names).anyMatch(n -> n.contains("training")));
   }
 
   @Test
-  void aJobTakesAJvmFromItsRehearsal() throws Exception {
+  void aJobTakesAJvmFromItsTraining() throws Exception {
     start(LONG);
     runFromJar("first", BadMappers.CountsRuns.class);
     long used = jvms().get(0);
     runner.endJob("first");
     long warm = awaitAnother(used);
-    Await.until("a rehearsal", this::rehearses);
+    Await.until("a training run", this::trains);
 
     assertThat(runFromJar("second", BadMappers.CountsRuns.class)).containsKey("process " + warm);
-    assertThat(rehearses()).isFalse();
+    assertThat(trains()).isFalse();
     assertThat(runFromJar("second", BadMappers.CountsRuns.class)).containsKey("runs 2");
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void noJvmRehearsesWhileAJobRuns(boolean itsEndIsTold) throws Exception {
+  void noJvmTrainsWhileAJobRuns(boolean itsEndIsTold) throws Exception {
     start(LONG);
     Path parent = folder.resolve("children");
     Children children =
@@ -258,7 +258,7 @@ class WarmChildrenTest {
             Optional.empty(),
             new Containers(LimitSettings.WITHOUT_NODE, folder));
     ChildOrder order =
-        ChildOrder.toRehearse(new EngineSettings(1 << 20, 2, false), ChildOrder.Work.TEXT);
+        ChildOrder.toTrain(new EngineSettings(1 << 20, 2, false), ChildOrder.Work.TEXT);
     ChildProcess busy =
         children.take(Optional.of("job"), new ChildDemand(32, Optional.empty(), false));
     try {
@@ -268,8 +268,8 @@ class WarmChildrenTest {
           children.assign(busy, "job", Optional.empty());
           children.giveBack(Optional.of("job"), busy, true);
         }
-        children.rehearseIfIdle(order, System.nanoTime() + Duration.ofSeconds(2).toNanos());
-        assertThat(rehearses()).isFalse();
+        children.trainIfIdle(order, System.nanoTime() + Duration.ofSeconds(2).toNanos());
+        assertThat(trains()).isFalse();
         Thread.sleep(20);
       }
       if (itsEndIsTold) {
@@ -278,10 +278,10 @@ class WarmChildrenTest {
       Duration pause = itsEndIsTold ? Duration.ofSeconds(2) : Children.LONGEST_PAUSE;
       long later = System.nanoTime() + pause.toNanos();
       Await.until(
-          "a rehearsal",
+          "a training run",
           () -> {
-            children.rehearseIfIdle(order, later);
-            return rehearses();
+            children.trainIfIdle(order, later);
+            return trains();
           });
     } finally {
       children.close();

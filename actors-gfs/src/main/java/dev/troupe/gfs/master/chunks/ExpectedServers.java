@@ -12,7 +12,7 @@ import org.apache.pekko.annotation.InternalApi;
  * it acknowledge the first writes with the one replica on its own node.
  */
 @InternalApi
-public final class Arrivals {
+public final class ExpectedServers {
   private final long suspectNanos;
 
   /** By node, when the cluster last called it reachable. */
@@ -20,7 +20,7 @@ public final class Arrivals {
 
   private final TreeSet<String> arrived = new TreeSet<>();
 
-  public Arrivals(GfsSettings settings) {
+  public ExpectedServers(GfsSettings settings) {
     this.suspectNanos = settings.master().suspectAfter().toNanos();
   }
 

@@ -11,7 +11,7 @@ import java.util.Set;
  * more at the job's end, so whoever waits for that hears of it before repeating the request. A
  * client ignores a second answer that it does not wait for.
  */
-final class Askers {
+final class StatusRequests {
 
   /** For each job. One that is pushed out learns of the end when it asks again. */
   static final int MOST = 16;

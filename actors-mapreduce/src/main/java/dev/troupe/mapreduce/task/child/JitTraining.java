@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
  * Runs small jobs in a JVM that waits for a real one, until the JIT compiler has compiled the
  * engine. Each of their tasks is so short that a real one can wait for its end.
  */
-final class Rehearsal {
+final class JitTraining {
 
   private static final int ROUNDS = 9;
   private static final int MAPS = 3;
@@ -51,7 +51,7 @@ final class Rehearsal {
   /** As a real task's: compiled code tells the kinds of buffers apart. */
   private final TaskStatus status = new TaskStatus(ByteBuffer.allocateDirect(TaskStatus.BYTES));
 
-  private Rehearsal(Path folder, BooleanSupplier goesOn) {
+  private JitTraining(Path folder, BooleanSupplier goesOn) {
     this.folder = folder;
     this.goesOn = goesOn;
   }
@@ -62,9 +62,9 @@ final class Rehearsal {
    * @param goesOn is asked before each task; once false it stays so
    */
   static void run(BooleanSupplier goesOn) throws IOException, TaskFailure {
-    Path folder = Files.createTempDirectory("troupe-rehearsal-");
+    Path folder = Files.createTempDirectory("troupe-training-");
     try {
-      new Rehearsal(folder, goesOn).run();
+      new JitTraining(folder, goesOn).run();
     } finally {
       Folders.delete(folder);
     }
@@ -83,14 +83,14 @@ final class Rehearsal {
   private void run() throws IOException, TaskFailure {
     for (int map = 0; map < MAPS && goesOn.getAsBoolean(); map++) {
       Path file = folder.resolve("input-" + map);
-      long length = Files.size(Files.writeString(file, RehearsalJobs.text(INPUT_BYTES, map)));
+      long length = Files.size(Files.writeString(file, TrainingJobs.text(INPUT_BYTES, map)));
       // Most real splits begin and end within a line. A task's input begins one byte before its
       // split, so a whole file can only serve a start of 0 or 1.
       inputs.add(new Split(file.toString(), Math.min(map, 1), length - map * 1_000L, length));
     }
     for (int round = 0; round < ROUNDS && goesOn.getAsBoolean(); round++) {
-      run(RehearsalJobs.COUNTS.get(round % RehearsalJobs.COUNTS.size()));
-      run(RehearsalJobs.SORT);
+      run(TrainingJobs.COUNTS.get(round % TrainingJobs.COUNTS.size()));
+      run(TrainingJobs.SORT);
     }
   }
 
@@ -99,7 +99,7 @@ final class Rehearsal {
     Map<String, String> parameters =
         Map.of("job.reducers", Integer.toString(REDUCERS), RangePartitioner.BOUNDS, bounds);
     JobSpec spec = JobBuilder.describe(job, List.of("/in"), "/out", parameters, Optional.empty());
-    JobClasses classes = new JobClasses(spec, Rehearsal.class.getClassLoader());
+    JobClasses classes = new JobClasses(spec, JitTraining.class.getClassLoader());
     List<MapResult> outputs = new ArrayList<>();
     for (int map = 0; map < MAPS && goesOn.getAsBoolean(); map++) {
       outputs.add(MapRun.run(mapTask(spec, map), classes, SETTINGS, status));
@@ -110,7 +110,7 @@ final class Rehearsal {
   }
 
   private MapTask mapTask(JobSpec spec, int map) throws IOException {
-    AttemptId id = new AttemptId("rehearsal", TaskId.map(map), 0);
+    AttemptId id = new AttemptId("training", TaskId.map(map), 0);
     Split split = inputs.get(map);
     Path input = Path.of(split.path());
     byte[] head = LocalFiles.head(split);
@@ -125,7 +125,7 @@ final class Rehearsal {
           new ReduceTask.Segment(
               segments.size(), map.output(), map.offset(reduce), map.lengths().get(reduce)));
     }
-    AttemptId id = new AttemptId("rehearsal", TaskId.reduce(reduce), 0);
+    AttemptId id = new AttemptId("training", TaskId.reduce(reduce), 0);
     return new ReduceTask(id, spec, segments, List.of(), emptied(id), Optional.empty());
   }
 

@@ -14,8 +14,8 @@ import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TemporaryFolder;
-import dev.troupe.mapreduce.task.child.TableRehearsal.Label;
-import dev.troupe.mapreduce.task.child.TableRehearsal.Row;
+import dev.troupe.mapreduce.task.child.TableTraining.Label;
+import dev.troupe.mapreduce.task.child.TableTraining.Row;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.math.BigDecimal;
@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** The {@link Rehearsal} of a node whose last job was a pipeline's stage. */
-final class PipelineRehearsal {
+/** The {@link JitTraining} of a node whose last job was a pipeline's stage. */
+final class PipelineTraining {
 
   private static final int ROUNDS = 5;
   private static final int ROWS = 30_000;
@@ -36,7 +36,7 @@ final class PipelineRehearsal {
 
   record Labelled(long id, String label, @Decimal(scale = 2) BigDecimal amount, LocalDate day) {}
 
-  private PipelineRehearsal() {}
+  private PipelineTraining() {}
 
   /** The first round is small, as a real task may have to wait while it runs uncompiled code. */
   static void run(BooleanSupplier goesOn) throws IOException, TaskFailure {
@@ -53,9 +53,9 @@ final class PipelineRehearsal {
     if (!goesOn.getAsBoolean()) {
       return;
     }
-    List<Pipeline> all = List.of(PipelineRehearsal::totals, PipelineRehearsal::join);
-    try (TemporaryFolder folder = TemporaryFolder.named("troupe-rehearsal-")) {
-      Path table = TableRehearsal.generate(folder.path(), rows);
+    List<Pipeline> all = List.of(PipelineTraining::totals, PipelineTraining::join);
+    try (TemporaryFolder folder = TemporaryFolder.named("troupe-training-")) {
+      Path table = TableTraining.generate(folder.path(), rows);
       for (int i = 0; i < all.size() * rounds && goesOn.getAsBoolean(); i++) {
         LocalRunner.run(
             all.get(i % all.size()),
@@ -65,7 +65,7 @@ final class PipelineRehearsal {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the rehearsal is interrupted");
+      throw new InterruptedIOException("the training run is interrupted");
     }
   }
 

@@ -25,10 +25,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * The {@link Rehearsal} of a node whose last job had tables. One rehearsal for both would leave
+ * The {@link JitTraining} of a node whose last job had tables. One training run for both would leave
  * compiled code that suits neither.
  */
-final class TableRehearsal {
+final class TableTraining {
   private static final int ROUNDS = 5;
   private static final int ROWS = 40_000;
   private static final LocalDate DAY = LocalDate.of(2026, 1, 1);
@@ -46,7 +46,7 @@ final class TableRehearsal {
 
   record Label(long id, String label) {}
 
-  private TableRehearsal() {}
+  private TableTraining() {}
 
   /** Asks {@code goesOn} before each job. */
   static void run(BooleanSupplier goesOn) throws IOException, TaskFailure {
@@ -54,7 +54,7 @@ final class TableRehearsal {
   }
 
   static void run(int rounds, int rows, BooleanSupplier goesOn) throws IOException, TaskFailure {
-    try (TemporaryFolder folder = TemporaryFolder.named("troupe-rehearsal-")) {
+    try (TemporaryFolder folder = TemporaryFolder.named("troupe-training-")) {
       Path table = generate(folder.path(), rows);
       for (int i = 0; i < 2 * rounds && goesOn.getAsBoolean(); i++) {
         Job sum =
@@ -78,7 +78,7 @@ final class TableRehearsal {
     List<String> paths = Stream.of(inputs).map(Path::toString).toList();
     LocalRunner.toEnd(
         JobBuilder.describe(job, paths, output.toString(), parameters, Optional.empty()),
-        TableRehearsal.class.getClassLoader());
+        TableTraining.class.getClassLoader());
   }
 
   static final class Generate implements Mapper<Long, String, Stored, Nothing> {

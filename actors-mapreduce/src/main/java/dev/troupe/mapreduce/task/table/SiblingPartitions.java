@@ -15,7 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
  * or {@code 2026/12/02} makes one table with its namesakes, so their files need the same types.
  */
 @InternalApi
-public final class OtherDays {
+public final class SiblingPartitions {
 
   private static final String YEAR = "(19|20)\\d\\d";
 
@@ -28,7 +28,7 @@ public final class OtherDays {
   /** The latest may be without files. */
   private static final int MOST_FOLDERS = 20;
 
-  private OtherDays() {}
+  private SiblingPartitions() {}
 
   /** Whether the job's result is such a folder. */
   public static boolean areBeside(JobSpec job) {

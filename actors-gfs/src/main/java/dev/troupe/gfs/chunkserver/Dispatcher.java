@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Handles the messages and ticks that a chunkserver treats alike in all its states. */
-final class Duties {
+final class Dispatcher {
 
   /** Damaged replicas that one heartbeat tells of; the others follow when these are gone. */
   private static final int MOST_DAMAGED = 1_000;
@@ -39,7 +39,7 @@ final class Duties {
   private final Sweep sample = new Sweep(INSPECTED);
   private final Sweep inspected = new Sweep(INSPECTED);
 
-  Duties(World world) {
+  Dispatcher(World world) {
     this.world = world;
     this.reports = new Reports(world);
     this.reads = new ReplicaReads(world);

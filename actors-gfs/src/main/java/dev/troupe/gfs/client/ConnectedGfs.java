@@ -44,7 +44,7 @@ import org.apache.pekko.util.ByteString;
 
 /** Implements {@link Gfs} by commands to a {@link GfsClient}. */
 @InternalApi
-public final class Streams extends Names {
+public final class ConnectedGfs extends NamespaceCalls {
 
   /** Entries of a folder, or chunks of a file, in one answer of the master. */
   private static final int PAGE = 500;
@@ -55,7 +55,7 @@ public final class Streams extends Names {
   private final Writes writes;
   private final ObjectStore objects;
 
-  public Streams(ActorSystem<?> system, GfsClientWorld world) {
+  public ConnectedGfs(ActorSystem<?> system, GfsClientWorld world) {
     this.system = system;
     this.client = new Asks(system, world);
     this.reads = new Reads(client);

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The jobs of a {@link Rehearsal}, and their input. There are three mappers and three combiners:
+ * The jobs of a {@link JitTraining}, and their input. There are three mappers and three combiners:
  * where the JIT compiler has seen only one or two classes, it bets on those, and the code is thrown
  * away when a user's class comes.
  */
-final class RehearsalJobs {
+final class TrainingJobs {
 
   static final Job SORT = new Sort();
 
@@ -28,7 +28,7 @@ final class RehearsalJobs {
   private static final int WORDS_IN_LINE = 12;
   private static final int VOCABULARY_BITS = 18;
 
-  private RehearsalJobs() {}
+  private TrainingJobs() {}
 
   /**
    * Lines of about so many bytes, whose words are the longer the rarer they are. It is ASCII, or

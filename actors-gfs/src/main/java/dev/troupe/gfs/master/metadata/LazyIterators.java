@@ -13,9 +13,9 @@ import org.apache.pekko.annotation.InternalApi;
  * all that a {@code flatMap} gives, which here may be millions of rows. No element is null.
  */
 @InternalApi
-public final class Lazily {
+public final class LazyIterators {
 
-  private Lazily() {}
+  private LazyIterators() {}
 
   /** What the source gives, up to its first null. */
   static <T> Iterator<T> generate(Supplier<T> source) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Finds the values that put a column's type in doubt: one such as {@code n/a} that makes a string
  * of numbers or dates, and fractions so long that another day's may not fit a decimal.
  */
-final class OddValues {
+final class Outliers {
 
   private static final int LONGEST_SHOWN = 20;
 

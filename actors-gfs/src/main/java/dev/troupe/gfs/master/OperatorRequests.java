@@ -20,7 +20,7 @@ import java.util.List;
  * Answers operators' questions about chunks and chunkservers. Nothing of it is in the operation
  * log.
  */
-final class Operators {
+final class OperatorRequests {
 
   /** Chunkservers in one answer. */
   private static final int PAGE = 500;
@@ -29,7 +29,7 @@ final class Operators {
   private final Locations locations;
   private final Balancer balance;
 
-  Operators(Servers servers, Locations locations, Balancer balance) {
+  OperatorRequests(Servers servers, Locations locations, Balancer balance) {
     this.servers = servers;
     this.locations = locations;
     this.balance = balance;

@@ -33,7 +33,7 @@ import org.apache.pekko.stream.javadsl.Source;
 /**
  * The calls of {@link Gfs} about deleted files, quotas and attributes, which need only the master.
  */
-abstract class Names implements Gfs {
+abstract class NamespaceCalls implements Gfs {
 
   /** Fails with a {@link GfsException} about the path if the master refuses. */
   abstract CompletionStage<Answer> askMaster(

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A child JVM ignores a failed rehearsal, and would only be slower for it. */
+/** A child JVM ignores a failed training, and would only be slower for it. */
 @Tag("slow")
-class RehearsalTest {
+class JitTrainingTest {
   @Test
   void allItsTasksSucceed() {
-    assertThatNoException().isThrownBy(() -> Rehearsal.run(() -> true));
+    assertThatNoException().isThrownBy(() -> JitTraining.run(() -> true));
   }
 }

@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
  * Reads the beginning of an input's first and last file for what a right program may have too: an
  * {@code Optional} without a column, and a time with nanoseconds.
  */
-final class InputDoubts {
+final class SampleWarnings {
 
   private static final int MOST_ROWS = 1_000;
   private static final int MOST_TYPOS = 2;
@@ -76,7 +76,7 @@ final class InputDoubts {
   /** Whether rows that were not read may have further columns, as in JSON. */
   private boolean incomplete;
 
-  InputDoubts(InputCheck.Source source, JobSpec job, List<Column> components) {
+  SampleWarnings(InputCheck.Source source, JobSpec job, List<Column> components) {
     this.source = source;
     this.job = job;
     this.components = components;

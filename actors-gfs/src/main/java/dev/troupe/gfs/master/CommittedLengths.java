@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
  * <p>Every holder must answer, because one that is silent may be the shortest. Else the chunk gets
  * a new version first, as for a writer. The reader repeats its request, and each time counts anew.
  */
-final class Lengths {
+final class CommittedLengths {
 
   private static final class Measurement {
     final Locate ask;
@@ -57,7 +57,7 @@ final class Lengths {
 
   private long lastOrder;
 
-  Lengths(
+  CommittedLengths(
       GfsSettings settings,
       Servers servers,
       Locations locations,

@@ -9,12 +9,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds the columns whose values do not all fit the types of the table that a run replaces. */
-final class Misfits {
+final class TypeMismatches {
   private final Column table;
   private final Map<String, Optional<Column>> types = new HashMap<>();
   private final Set<String> found = new TreeSet<>();
 
-  Misfits(FoundColumns model) {
+  TypeMismatches(FoundColumns model) {
     table =
         Column.row(
             Stream.concat(model.row().children().stream(), model.folders().children().stream())

@@ -9,7 +9,7 @@ import org.apache.pekko.annotation.InternalApi;
 
 /** The chunks that had too few replicas when the master last looked at them. */
 @InternalApi
-public final class Census {
+public final class UnderReplicatedChunks {
   private final HandleSet below = new HandleSet();
   private final HandleSet lost = new HandleSet();
 
