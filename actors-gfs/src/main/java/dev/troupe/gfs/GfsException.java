@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import java.util.concurrent.CompletionException;
 import dev.troupe.gfs.common.RefusalTexts;
 import java.util.Locale;
 import java.util.Optional;
@@ -72,6 +73,14 @@ public final class GfsException extends RuntimeException {
     return failure instanceof GfsException refused
         ? refused.exceededQuota().isPresent()
         : failure != null && isOverQuota(failure.getCause());
+  }
+
+  /** The failure of a stage, without the {@link CompletionException}s around it. */
+  @InternalApi
+  public static Throwable unwrapped(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? unwrapped(failure.getCause())
+        : failure;
   }
 
   /** It neither fills a terminal nor gives it orders, whatever the path is. */

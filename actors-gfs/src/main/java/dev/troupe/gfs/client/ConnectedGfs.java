@@ -75,8 +75,7 @@ public final class ConnectedGfs extends NamespaceCalls {
 
   @Override
   public CompletionStage<Done> mkdirs(String path) {
-    return askMaster(path, (self, id) -> new GfsMessage.MakeFolder(self, id, path))
-        .thenApply(answer -> Done.getInstance());
+    return change(path, (self, id) -> new GfsMessage.MakeFolder(self, id, path));
   }
 
   @Override
@@ -135,14 +134,12 @@ public final class ConnectedGfs extends NamespaceCalls {
 
   @Override
   public CompletionStage<Done> delete(String path, boolean recursive) {
-    return askMaster(path, (self, id) -> new GfsMessage.Delete(self, id, path, recursive))
-        .thenApply(answer -> Done.getInstance());
+    return change(path, (self, id) -> new GfsMessage.Delete(self, id, path, recursive));
   }
 
   @Override
   public CompletionStage<Done> rename(String from, String to, boolean overwrite) {
-    return askMaster(from, (self, id) -> new GfsMessage.Rename(self, id, from, to, overwrite))
-        .thenApply(answer -> Done.getInstance());
+    return change(from, (self, id) -> new GfsMessage.Rename(self, id, from, to, overwrite));
   }
 
   @Override
@@ -292,8 +289,7 @@ public final class ConnectedGfs extends NamespaceCalls {
 
   @Override
   public CompletionStage<Done> snapshot(String from, String to) {
-    return askMaster(from, (self, id) -> new GfsMessage.Snapshot(self, id, from, to))
-        .thenApply(answer -> Done.getInstance());
+    return change(from, (self, id) -> new GfsMessage.Snapshot(self, id, from, to));
   }
 
   @Override
@@ -328,10 +324,9 @@ public final class ConnectedGfs extends NamespaceCalls {
 
   @Override
   public CompletionStage<Done> endRetirement(String node) {
-    return askMaster(
+    return change(
             "ending the retirement of " + node,
-            (self, id) -> new OperatorMessage.EndRetirement(self, id, node))
-        .thenApply(answer -> Done.getInstance());
+            (self, id) -> new OperatorMessage.EndRetirement(self, id, node));
   }
 
   @Override

@@ -39,7 +39,7 @@ abstract class NamespaceCalls implements Gfs {
   abstract CompletionStage<Answer> askMaster(
       String path, BiFunction<Address, Long, MasterRequest> request);
 
-  private CompletionStage<Done> change(
+  final CompletionStage<Done> change(
       String path, BiFunction<Address, Long, MasterRequest> request) {
     return askMaster(path, request).thenApply(answer -> Done.getInstance());
   }

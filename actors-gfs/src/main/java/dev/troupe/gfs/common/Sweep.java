@@ -31,9 +31,4 @@ public final class Sweep {
     last = null;
     return part;
   }
-
-  /** Whether the map was gone through to its end. */
-  boolean isAtEnd() {
-    return last == null;
-  }
 }

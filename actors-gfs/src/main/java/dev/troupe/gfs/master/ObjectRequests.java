@@ -34,16 +34,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Turns the requests that {@link ObjectRules} allow into events and answers. */
-final class ObjectRequests {
-  private final GfsSettings settings;
-  private final Servers servers;
-  private final Locations locations;
+record ObjectRequests(GfsSettings settings, Servers servers, Locations locations) {
 
-  ObjectRequests(GfsSettings settings, Servers servers, Locations locations) {
-    this.settings = settings;
-    this.servers = servers;
-    this.locations = locations;
-  }
 
   Decision decide(Turn turn, ObjectMessage.ObjectRequest request) {
     ObjectNames names = new NamespaceObjects(turn.state().names());

@@ -20,20 +20,12 @@ import java.util.List;
  * Answers operators' questions about chunks and chunkservers. Nothing of it is in the operation
  * log.
  */
-final class OperatorRequests {
+record OperatorRequests(Servers servers, Locations locations, Balancer balance) {
 
   /** Chunkservers in one answer. */
   private static final int PAGE = 500;
 
-  private final Servers servers;
-  private final Locations locations;
-  private final Balancer balance;
 
-  OperatorRequests(Servers servers, Locations locations, Balancer balance) {
-    this.servers = servers;
-    this.locations = locations;
-    this.balance = balance;
-  }
 
   GfsMessage.Answer answer(Turn turn, OperatorRequest request) {
     if (request instanceof Check ask) {

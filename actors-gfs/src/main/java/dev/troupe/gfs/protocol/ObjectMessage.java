@@ -51,22 +51,7 @@ public interface ObjectMessage {
       List<FileVersion> sources,
       String upload,
       PackRange packed)
-      implements ObjectChange {
-
-    /** Of bytes that are in no pack. */
-    public PutObject(
-        Address replyTo,
-        long id,
-        ObjectKey key,
-        Condition condition,
-        byte[] metadata,
-        long draftId,
-        long length,
-        List<FileVersion> sources,
-        String upload) {
-      this(replyTo, id, key, condition, metadata, draftId, length, sources, upload, null);
-    }
-  }
+      implements ObjectChange {}
 
   /** Answer: {@link Done}. */
   record DeleteObject(Address replyTo, long id, ObjectKey key, Condition condition)

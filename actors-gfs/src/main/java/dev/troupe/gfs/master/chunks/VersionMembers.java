@@ -11,17 +11,9 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /** Chooses the chunkservers of a {@link NewVersion}. */
-final class VersionMembers {
+record VersionMembers(Servers servers, Locations locations, RandomGenerator random) {
 
-  private final Servers servers;
-  private final Locations locations;
-  private final RandomGenerator random;
 
-  VersionMembers(Servers servers, Locations locations, RandomGenerator random) {
-    this.servers = servers;
-    this.locations = locations;
-    this.random = random;
-  }
 
   /** Each joiner is to copy from the member that has the least to do. */
   void occupy(NewVersion next, List<Server> members) {

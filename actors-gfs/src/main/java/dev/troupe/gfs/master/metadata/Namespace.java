@@ -191,11 +191,6 @@ public final class Namespace {
         - (int) FolderRow.GARBAGE;
   }
 
-  /** What the files that have a path take with all their replicas. */
-  long spaceBytes() {
-    return folder(FolderRow.ROOT).below().space();
-  }
-
   /** Of it and all below it. */
   public FolderRow.Totals totals(Entry entry) {
     return entry.isFolder()

@@ -42,11 +42,6 @@ public record NamespacePath(String folder, String name)
     return !isRoot() && (folder.equals(above) || folder.startsWith(above + "/"));
   }
 
-  /** Where it is when a folder above it has another path. */
-  NamespacePath moved(NamespacePath from, NamespacePath to) {
-    return new NamespacePath(to.asFolder() + folder.substring(from.asFolder().length()), name);
-  }
-
   @Override
   public int compareTo(NamespacePath other) {
     int byFolder = folder.compareTo(other.folder);

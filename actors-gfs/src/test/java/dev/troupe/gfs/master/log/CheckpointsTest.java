@@ -137,7 +137,7 @@ class CheckpointsTest {
                 0,
                 0,
                 List.of(),
-                ""));
+                "", null));
   }
 
   @Test

@@ -76,7 +76,7 @@ final class RemoteException extends RuntimeException {
   }
 
   static RemoteException of(Throwable failure) {
-    Throwable cause = unwrapped(failure);
+    Throwable cause = GfsException.unwrapped(failure);
     if (cause instanceof RemoteException known) {
       return known;
     } else if (cause instanceof GfsException refused) {
@@ -93,18 +93,12 @@ final class RemoteException extends RuntimeException {
   /** For {@code exceptionally}: the value if GFS has refused for one of these reasons. */
   static <T> Function<Throwable, T> onRefusal(T value, Refusal... reasons) {
     return failure -> {
-      if (unwrapped(failure) instanceof GfsException refused
+      if (GfsException.unwrapped(failure) instanceof GfsException refused
           && List.of(reasons).contains(refused.why())) {
         return value;
       }
-      throw new CompletionException(unwrapped(failure));
+      throw new CompletionException(GfsException.unwrapped(failure));
     };
-  }
-
-  private static Throwable unwrapped(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? unwrapped(failure.getCause())
-        : failure;
   }
 
   private static Kind kindOf(Refusal why) {

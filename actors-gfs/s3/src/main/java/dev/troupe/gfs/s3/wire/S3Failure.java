@@ -6,7 +6,6 @@ import dev.troupe.gfs.objects.ObjectException;
 import dev.troupe.gfs.objects.ObjectProblem;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,7 +38,7 @@ public final class S3Failure extends RuntimeException {
 
   /** Translates any failure, and logs an unexpected one. */
   public static S3Failure of(Throwable failure) {
-    Throwable cause = unwrapped(failure);
+    Throwable cause = GfsException.unwrapped(failure);
     if (cause instanceof S3Failure known) {
       return known;
     } else if (cause instanceof ObjectException declined) {
@@ -95,12 +94,6 @@ public final class S3Failure extends RuntimeException {
           throw this;
         },
         errors);
-  }
-
-  private static Throwable unwrapped(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? unwrapped(failure.getCause())
-        : failure;
   }
 
   public S3Error error() {
