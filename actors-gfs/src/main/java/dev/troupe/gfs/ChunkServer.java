@@ -1,15 +1,12 @@
 package dev.troupe.gfs;
 
-import java.util.LinkedHashMap;
-import dev.troupe.gfs.chunkserver.Input;
-import org.apache.pekko.actor.typed.BehaviorInterceptor;
-import org.apache.pekko.actor.typed.TypedActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import dev.troupe.gfs.GfsMessage.ToChunkServer;
+import dev.troupe.gfs.chunkserver.Input;
 import dev.troupe.gfs.chunkserver.Startup;
 import dev.troupe.gfs.disk.ChunkFiles;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -17,6 +14,9 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.annotation.InternalApi;
 
 /**

@@ -1,10 +1,10 @@
 package dev.troupe.gfs;
 
-import java.util.concurrent.CompletionException;
 import dev.troupe.gfs.common.RefusalTexts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What was asked of the file system was not done; the message says what, and why. */

@@ -1,9 +1,5 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.protocol.OperatorMessage;
-import dev.troupe.gfs.protocol.AttributeMessage;
-import dev.troupe.gfs.protocol.PackMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
@@ -17,6 +13,10 @@ import dev.troupe.gfs.objects.FileVersion;
 import dev.troupe.gfs.objects.ListQuery;
 import dev.troupe.gfs.objects.ObjectKey;
 import dev.troupe.gfs.objects.ObjectProblem;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
+import dev.troupe.gfs.protocol.OperatorMessage;
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 

@@ -1,9 +1,9 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.master.Setup;
-import dev.troupe.gfs.master.BatchQueue;
 import dev.troupe.gfs.master.ActiveMaster;
+import dev.troupe.gfs.master.BatchQueue;
 import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.Upgrade;
 import dev.troupe.gfs.master.log.LogPosition;
 import dev.troupe.gfs.master.log.OperationLog;

@@ -2,8 +2,6 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.net.audit.Audit;
-import dev.troupe.gfs.protocol.OperatorMessage;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.master.ActiveMaster;
 import dev.troupe.gfs.master.Peers;
@@ -14,11 +12,13 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.metadata.WholeCheckpoint;
+import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.net.Address;
 import dev.troupe.net.NetKryo;
+import dev.troupe.net.audit.Audit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -158,7 +158,13 @@ class FormerReleaseTest {
   void theHoldersOfFormerChunksAreLearnedAndUntilThenNobodyMayLeave() {
     Address master = new Address("n0", "", 0, GfsActors.MASTER);
     ActiveMaster active =
-        new ActiveMaster(GfsSettings.of(ConfigFactory.load()), Peers.UPGRADED, master, new Random(1), new Audit(), 0);
+        new ActiveMaster(
+            GfsSettings.of(ConfigFactory.load()),
+            Peers.UPGRADED,
+            master,
+            new Random(1),
+            new Audit(),
+            0);
     Turn turn = new Turn(formerState(), Duration.ofSeconds(1).toNanos(), 1);
     active.take(turn, new OperatorMessage.Retire(master, 1, "n2"));
     active.tick(turn);

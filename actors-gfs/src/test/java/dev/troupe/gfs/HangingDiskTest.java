@@ -92,6 +92,7 @@ class HangingDiskTest {
                     .lookup(
                         DispatcherSelector.fromConfig("troupe.gfs.chunkserver.disk-dispatcher")),
                 now -> status = now))
+        .<Input>unsafeUpcast()
         .tell(new Input.Received(new GfsMessage.MasterAt(lane.address(GfsActors.MASTER))));
     List<Address> nodes = List.of(lane.address(GfsActors.CHUNK_SERVER));
     return Gfs.connect(kit.system(), lane, nodes);

@@ -3,9 +3,9 @@ package dev.troupe.gfs;
 import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.protocol.AttributeMessage.SetAttributes;
 import dev.troupe.gfs.protocol.AttributeMessage.SetReplication;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.master.Setup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.common.Bundles;
 import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;

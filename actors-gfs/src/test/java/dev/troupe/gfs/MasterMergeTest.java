@@ -3,11 +3,11 @@ package dev.troupe.gfs;
 import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
+import dev.troupe.gfs.protocol.AttributeMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +112,8 @@ class MasterMergeTest {
     List<String> folders = List.of("/", "/a", "/a/t", "/a/t/2", "/a/t/1");
     for (String path : folders) {
       world.ask(
-          id -> new AttributeMessage.SetAttributes(client(), id, path, "ann", null, null, ahead, -1));
+          id ->
+              new AttributeMessage.SetAttributes(client(), id, path, "ann", null, null, ahead, -1));
     }
     assertThat(merge(replacing(List.of("/a/t/2"), List.of()))).isNull();
     assertThat(folders.stream().map(path -> stat(path).modifiedMillis() - ahead))

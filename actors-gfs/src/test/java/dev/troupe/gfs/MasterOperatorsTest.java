@@ -3,13 +3,13 @@ package dev.troupe.gfs;
 import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.GfsMessage.CopyReplica;
+import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.protocol.OperatorMessage.AskUsage;
 import dev.troupe.gfs.protocol.OperatorMessage.Balance;
 import dev.troupe.gfs.protocol.OperatorMessage.Balanced;
 import dev.troupe.gfs.protocol.OperatorMessage.Check;
 import dev.troupe.gfs.protocol.OperatorMessage.Checked;
-import dev.troupe.gfs.GfsMessage.CopyReplica;
-import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.protocol.OperatorMessage.Usage;
 import dev.troupe.net.sim.SimulatedNetwork;
 import java.time.Duration;

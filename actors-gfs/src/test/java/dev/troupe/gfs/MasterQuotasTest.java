@@ -3,13 +3,13 @@ package dev.troupe.gfs;
 import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.AskLease;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.Leased;
-import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
 import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

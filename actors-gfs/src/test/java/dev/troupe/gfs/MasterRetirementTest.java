@@ -4,15 +4,15 @@ import static dev.troupe.gfs.MasterWorld.LIMIT;
 import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.CreateReplica;
 import dev.troupe.gfs.GfsMessage.Delete;
-import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
 import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.GfsMessage.VerifyReplica;
+import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
+import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
 import dev.troupe.gfs.protocol.OperatorMessage.Retire;
 import dev.troupe.gfs.protocol.OperatorMessage.Retiring;
-import dev.troupe.gfs.GfsMessage.VerifyReplica;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;

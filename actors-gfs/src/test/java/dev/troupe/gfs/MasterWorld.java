@@ -1,6 +1,5 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.master.Setup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsMessage.Answer;
@@ -12,6 +11,7 @@ import dev.troupe.gfs.GfsMessage.OpenDraft;
 import dev.troupe.gfs.GfsMessage.Publish;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;

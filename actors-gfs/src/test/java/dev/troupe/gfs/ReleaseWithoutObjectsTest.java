@@ -3,7 +3,6 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.master.metadata.Metadata;
@@ -11,6 +10,7 @@ import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.objects.ObjectClient;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.objects.ObjectStore;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoModule;

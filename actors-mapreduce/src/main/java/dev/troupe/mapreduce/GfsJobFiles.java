@@ -393,7 +393,7 @@ public final class GfsJobFiles implements JobFiles {
     return toFile(splits.read(file, 0, Long.MAX_VALUE), to);
   }
 
-  private CompletionStage<Done> toFile(Source<ByteString, NotUsed> bytes, Path to) {
+  CompletionStage<Done> toFile(Source<ByteString, NotUsed> bytes, Path to) {
     return translated(LocalDisk.write(bytes, to, system));
   }
 
@@ -493,5 +493,4 @@ public final class GfsJobFiles implements JobFiles {
                         ? CompletableFuture.completedFuture(Done.getInstance())
                         : gfs.makeStagingFolder(folder, output)));
   }
-
 }

@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce;
 
-import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.gfs.rights.UserRights;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.packing.OutputPacking;

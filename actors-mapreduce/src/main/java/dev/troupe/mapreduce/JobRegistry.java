@@ -105,7 +105,6 @@ public final class JobRegistry
 
   private record Cleaning(Cleaner.Step step) implements Command {}
 
-
   private static final int SNAPSHOT_EVERY = 100;
 
   private final MapReduceSettings settings;
@@ -140,10 +139,13 @@ public final class JobRegistry
     this.workers = new KnownWorkers(clock, settings);
     this.pipelines = new RunningPipelines(clock);
     this.admission = new Admission(settings.limits(), clock, files, workers);
-    this.cleaner = new Cleaner<>(context, timers, Cleaning::new, settings, clock, files, admission::isPlanning);
+    this.cleaner =
+        new Cleaner<>(
+            context, timers, Cleaning::new, settings, clock, files, admission::isPlanning);
     this.chains = new Chains(settings, clock, network, files, workers, standing);
     ActorRef<JobStatus> statuses = context.messageAdapter(JobStatus.class, Standing::new);
-    var commands = new Coordinators.Commands<Command>(statuses, Declined::new, CoordinatorStopped::new);
+    var commands =
+        new Coordinators.Commands<Command>(statuses, Declined::new, CoordinatorStopped::new);
     this.coordinators =
         new Coordinators<>(context, commands, settings, clock, network, files, workers);
     network.register(

@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce;
 
-import java.util.function.BiPredicate;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
 import dev.troupe.mapreduce.MapReduceEvent.JobKilled;
@@ -24,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;

@@ -1,12 +1,12 @@
 package dev.troupe.mapreduce;
 
-import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.input.TableInput;
 import java.util.List;

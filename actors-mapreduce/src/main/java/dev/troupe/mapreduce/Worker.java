@@ -1,18 +1,18 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceMessage.ToWorker;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.PreRestart;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import dev.troupe.mapreduce.scratch.RoomWatch;
 import dev.troupe.mapreduce.scratch.ScratchFiles;
 import dev.troupe.mapreduce.scratch.ScratchGuard;
 import dev.troupe.mapreduce.worker.Slots;
 import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -39,7 +39,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private final Slots slots;
 
   private Worker(
-      ActorContext<Command> context, WorkerSetup setup, RoomWatch.Starter starter, Restarted restarted) {
+      ActorContext<Command> context,
+      WorkerSetup setup,
+      RoomWatch.Starter starter,
+      Restarted restarted) {
     super(context);
     if (restarted.failure() != null) {
       throw new IllegalStateException(

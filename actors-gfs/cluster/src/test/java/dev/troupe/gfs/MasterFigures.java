@@ -2,7 +2,6 @@ package dev.troupe.gfs;
 
 import static dev.troupe.testing.Await.await;
 
-import dev.troupe.gfs.master.Setup;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
@@ -10,6 +9,7 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.common.FileRow;
 import dev.troupe.gfs.common.FolderRow;
 import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.chunks.Servers;
 import dev.troupe.gfs.master.log.OperationLog;
 import dev.troupe.gfs.master.log.Standby;
@@ -160,12 +160,14 @@ final class MasterFigures {
             GfsNode.ROLE,
             GfsActors.MASTER,
             run ->
-                Master.create(new Setup(settings,
-                    run.network(),
-                    NodeClock.system(),
-                    new Random(2),
-                    status -> {},
-                    Peers.UPGRADED),
+                Master.create(
+                    new Setup(
+                        settings,
+                        run.network(),
+                        NodeClock.system(),
+                        new Random(2),
+                        status -> {},
+                        Peers.UPGRADED),
                     standby));
   }
 

@@ -232,8 +232,11 @@ final class GfsWorld implements AutoCloseable {
                       chunkServers.watcher(world.nodeName())),
                   "chunkserver");
           context.watch(server);
-          server.tell(
-              new Input.Received(new MasterAt(SimulatedNetwork.address(MASTER, GfsActors.MASTER))));
+          server
+              .<Input>unsafeUpcast()
+              .tell(
+                  new Input.Received(
+                      new MasterAt(SimulatedNetwork.address(MASTER, GfsActors.MASTER))));
           return Behaviors.empty();
         });
   }

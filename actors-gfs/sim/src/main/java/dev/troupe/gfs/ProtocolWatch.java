@@ -1,6 +1,5 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.GfsMessage.Apply;
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
@@ -12,6 +11,7 @@ import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.gfs.GfsMessage.Write;
 import dev.troupe.gfs.GfsMessage.Written;
 import dev.troupe.gfs.disk.FoundReplica;
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;

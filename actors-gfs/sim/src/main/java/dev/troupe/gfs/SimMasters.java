@@ -1,7 +1,7 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -51,8 +51,7 @@ final class SimMasters {
     return Behaviors.setup(
         context -> {
           GfsSettings settings = GfsSettings.of(context.getSystem().settings().config());
-          Setup setup =
-              new Setup(settings, network, clock, random, status -> {}, Peers.UPGRADED);
+          Setup setup = new Setup(settings, network, clock, random, status -> {}, Peers.UPGRADED);
           return new SimMasters(context, setup, disk, seed).running();
         });
   }

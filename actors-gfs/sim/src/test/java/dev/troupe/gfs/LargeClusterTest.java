@@ -3,8 +3,6 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.gfs.protocol.OperatorMessage.Check;
-import dev.troupe.gfs.protocol.OperatorMessage.Checked;
 import dev.troupe.gfs.LargeCluster.Result;
 import dev.troupe.gfs.LargeCluster.Size;
 import dev.troupe.gfs.master.FileCheck;
@@ -12,6 +10,8 @@ import dev.troupe.gfs.master.chunks.ExpectedServers;
 import dev.troupe.gfs.master.chunks.Locations;
 import dev.troupe.gfs.master.chunks.Servers;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.OperatorMessage.Check;
+import dev.troupe.gfs.protocol.OperatorMessage.Checked;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.master.ListingFigures;
 import dev.troupe.gfs.master.metadata.LazyIterators;
 import dev.troupe.gfs.objects.ListQuery;
@@ -10,6 +9,7 @@ import dev.troupe.gfs.objects.ListRules;
 import dev.troupe.gfs.objects.ObjectKey;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.objects.ObjectNames;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import java.lang.reflect.Proxy;
 import java.util.Iterator;
 import java.util.List;

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.troupe.gfs.protocol.PackMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.disk.FoundReplica;
@@ -13,6 +11,8 @@ import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.ObjectKey;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.objects.StoredObject;
+import dev.troupe.gfs.protocol.ObjectMessage;
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.troupe.gfs.chunkserver;
 
+import dev.troupe.gfs.GfsMessage.ToChunkServer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
-import dev.troupe.gfs.GfsMessage.ToChunkServer;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The commands that a chunkserver gets from its node, its network, its disks and its timers. */

@@ -1,12 +1,12 @@
 package dev.troupe.gfs.chunkserver;
 
-import dev.troupe.gfs.chunkserver.Input.Drain;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.ToChunkServer;
 import dev.troupe.gfs.chunkserver.Input.Continue;
+import dev.troupe.gfs.chunkserver.Input.Drain;
 import dev.troupe.gfs.chunkserver.Input.Received;
 import dev.troupe.gfs.chunkserver.Input.Timer;
 import dev.troupe.gfs.disk.ChunkFiles;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.chunkserver;
 
-import dev.troupe.gfs.chunkserver.Input.Drain;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
 import dev.troupe.gfs.GfsMessage.MasterAt;
@@ -8,6 +7,7 @@ import dev.troupe.gfs.GfsMessage.Registered;
 import dev.troupe.gfs.GfsMessage.ToChunkServer;
 import dev.troupe.gfs.GfsMessage.Unknown;
 import dev.troupe.gfs.chunkserver.Input.Continue;
+import dev.troupe.gfs.chunkserver.Input.Drain;
 import dev.troupe.gfs.chunkserver.Input.Received;
 import dev.troupe.gfs.chunkserver.Input.Timer;
 import dev.troupe.net.Address;

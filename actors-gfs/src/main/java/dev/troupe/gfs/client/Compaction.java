@@ -1,12 +1,12 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.common.PackContent;
 import dev.troupe.gfs.common.PackRange;
+import dev.troupe.gfs.protocol.PackMessage;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

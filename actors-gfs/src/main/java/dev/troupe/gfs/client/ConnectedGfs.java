@@ -1,6 +1,5 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.Balancing;
 import dev.troupe.gfs.CheckedFiles;
 import dev.troupe.gfs.ChunkPlace;
@@ -20,6 +19,7 @@ import dev.troupe.gfs.common.PackedListing;
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.gfs.objects.ObjectClient;
 import dev.troupe.gfs.objects.ObjectStore;
+import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.net.Address;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -318,15 +318,16 @@ public final class ConnectedGfs extends NamespaceCalls {
     String what = "retiring " + node;
     return askMaster(what, (self, id) -> new OperatorMessage.Retire(self, id, node))
         .thenCompose(
-            done -> askMaster(what, (self, id) -> new OperatorMessage.AskRetirement(self, id, node)))
+            done ->
+                askMaster(what, (self, id) -> new OperatorMessage.AskRetirement(self, id, node)))
         .thenApply(answer -> ((OperatorMessage.Retiring) answer).progress());
   }
 
   @Override
   public CompletionStage<Done> endRetirement(String node) {
     return change(
-            "ending the retirement of " + node,
-            (self, id) -> new OperatorMessage.EndRetirement(self, id, node));
+        "ending the retirement of " + node,
+        (self, id) -> new OperatorMessage.EndRetirement(self, id, node));
   }
 
   @Override
@@ -351,7 +352,8 @@ public final class ConnectedGfs extends NamespaceCalls {
 
   private CompletionStage<List<ChunkServerUsage>> usageAfter(List<ChunkServerUsage> known) {
     String after = known.isEmpty() ? "" : known.get(known.size() - 1).node();
-    return askMaster("the chunkservers", (self, id) -> new OperatorMessage.AskUsage(self, id, after))
+    return askMaster(
+            "the chunkservers", (self, id) -> new OperatorMessage.AskUsage(self, id, after))
         .thenApply(answer -> (OperatorMessage.Usage) answer)
         .thenCompose(
             page -> {

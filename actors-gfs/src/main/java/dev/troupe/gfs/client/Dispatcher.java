@@ -1,6 +1,5 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsClient;
@@ -29,6 +28,7 @@ import dev.troupe.gfs.client.Commands.Heard;
 import dev.troupe.gfs.client.Commands.Own;
 import dev.troupe.gfs.client.Commands.ReadForCaller;
 import dev.troupe.gfs.client.Commands.Truncate;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.net.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;

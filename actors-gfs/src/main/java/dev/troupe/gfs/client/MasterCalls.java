@@ -1,6 +1,5 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsClient;
@@ -13,6 +12,7 @@ import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.Bundles;
 import dev.troupe.gfs.common.RefusalTexts;
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.ResendBackoff;
 import java.time.Duration;

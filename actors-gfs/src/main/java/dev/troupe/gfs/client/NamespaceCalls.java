@@ -1,7 +1,5 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.protocol.PackMessage;
-import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.ContentSummary;
 import dev.troupe.gfs.DeletedFile;
 import dev.troupe.gfs.FileStatus;
@@ -12,13 +10,15 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.DeletedListing;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Purged;
-import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
-import dev.troupe.gfs.protocol.AttributeMessage.SetAttributes;
 import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.common.RefusalTexts;
 import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
+import dev.troupe.gfs.protocol.AttributeMessage.SetAttributes;
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.net.Address;
 import java.util.List;
 import java.util.Optional;
@@ -140,7 +140,8 @@ abstract class NamespaceCalls implements Gfs {
             known ->
                 known instanceof QuotaListing
                     ? askMaster(
-                        path, (self, id) -> new AttributeMessage.SetQuota(self, id, path, bytes, files))
+                        path,
+                        (self, id) -> new AttributeMessage.SetQuota(self, id, path, bytes, files))
                     : CompletableFuture.failedStage(
                         new GfsException(Refusal.BAD_REQUEST, path, RefusalTexts.NO_QUOTAS_YET)))
         .thenApply(answer -> ((QuotaListing) answer).quotas().get(0));
@@ -154,7 +155,8 @@ abstract class NamespaceCalls implements Gfs {
   /** An older master answers with the path's totals, or misses the path. It has no quotas. */
   private CompletionStage<QuotaListing> quotas(String path, String belowAfter) {
     QuotaListing none = new QuotaListing(0, List.of(), false);
-    return askMaster(path, (self, id) -> new AttributeMessage.Summarize(self, id, path, true, belowAfter))
+    return askMaster(
+            path, (self, id) -> new AttributeMessage.Summarize(self, id, path, true, belowAfter))
         .thenApply(answer -> answer instanceof QuotaListing page ? page : none)
         .exceptionallyCompose(
             failure ->
@@ -185,7 +187,8 @@ abstract class NamespaceCalls implements Gfs {
 
   @Override
   public CompletionStage<Done> setReplication(String path, int replication) {
-    return change(path, (self, id) -> new AttributeMessage.SetReplication(self, id, path, replication));
+    return change(
+        path, (self, id) -> new AttributeMessage.SetReplication(self, id, path, replication));
   }
 
   @Override

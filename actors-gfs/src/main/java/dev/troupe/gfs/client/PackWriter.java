@@ -1,14 +1,14 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
-import dev.troupe.gfs.protocol.PackMessage.Packing;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.common.PackRange;
+import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.PackMessage.Packing;
 import dev.troupe.net.Address;
 import java.nio.ByteBuffer;
 import java.time.Duration;

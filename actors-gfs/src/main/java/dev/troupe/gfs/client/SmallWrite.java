@@ -1,12 +1,12 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.common.PackRange;
+import dev.troupe.gfs.protocol.PackMessage;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;

@@ -1,9 +1,9 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.protocol.PackMessage;
 import java.util.function.Consumer;
 
 /** Copies a packed file to a chunk of its own. The file keeps its id, its bytes and its times. */

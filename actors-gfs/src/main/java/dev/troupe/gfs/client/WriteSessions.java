@@ -1,9 +1,9 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.protocol.PackMessage;
 
 /** Starts the {@link WriteSession}s of one client. */
 record WriteSessions(GfsClientWorld world, Calls calls, MasterCalls master, WriteData data) {

@@ -1,8 +1,8 @@
 package dev.troupe.gfs.common;
 
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.util.List;

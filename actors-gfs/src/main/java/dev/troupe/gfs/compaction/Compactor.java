@@ -1,12 +1,12 @@
 package dev.troupe.gfs.compaction;
 
-import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.client.Compaction;
 import dev.troupe.gfs.common.PackContent;
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.PackEntry;

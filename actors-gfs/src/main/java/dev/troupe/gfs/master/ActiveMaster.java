@@ -1,11 +1,7 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.protocol.OperatorMessage;
-import dev.troupe.gfs.protocol.AttributeMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.AskLease;
-import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import dev.troupe.gfs.GfsMessage.Heartbeat;
 import dev.troupe.gfs.GfsMessage.Locate;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
@@ -17,11 +13,10 @@ import dev.troupe.gfs.GfsMessage.ReplicaLost;
 import dev.troupe.gfs.GfsMessage.Report;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.MasterStatus;
-import dev.troupe.gfs.master.chunks.ExpectedServers;
 import dev.troupe.gfs.master.chunks.Balancer;
-import dev.troupe.gfs.master.chunks.UnderReplicatedChunks;
 import dev.troupe.gfs.master.chunks.ChunkSweep;
 import dev.troupe.gfs.master.chunks.Copies;
+import dev.troupe.gfs.master.chunks.ExpectedServers;
 import dev.troupe.gfs.master.chunks.Garbage;
 import dev.troupe.gfs.master.chunks.Leases;
 import dev.troupe.gfs.master.chunks.Locations;
@@ -30,12 +25,17 @@ import dev.troupe.gfs.master.chunks.Registrations;
 import dev.troupe.gfs.master.chunks.Retirements;
 import dev.troupe.gfs.master.chunks.Server;
 import dev.troupe.gfs.master.chunks.Servers;
+import dev.troupe.gfs.master.chunks.UnderReplicatedChunks;
 import dev.troupe.gfs.master.chunks.Versions;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.packs.Packs;
 import dev.troupe.gfs.master.quotas.Quotas;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
+import dev.troupe.gfs.protocol.OperatorMessage;
+import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import dev.troupe.net.Address;
 import dev.troupe.net.audit.Audit;
 import java.util.random.RandomGenerator;
@@ -81,7 +81,12 @@ public final class ActiveMaster {
    * @param sinceNanos when this life of the master began
    */
   public ActiveMaster(
-      GfsSettings settings, Peers peers, Address self, RandomGenerator random, Audit audit, long sinceNanos) {
+      GfsSettings settings,
+      Peers peers,
+      Address self,
+      RandomGenerator random,
+      Audit audit,
+      long sinceNanos) {
     this.settings = settings;
     this.servers = new Servers(settings);
     this.expectedServers = new ExpectedServers(settings);
@@ -104,10 +109,56 @@ public final class ActiveMaster {
     this.deletions = new Deletions(settings, servers, locations, garbage, room, sinceNanos);
     this.writers = new Writers(settings, sinceNanos);
     this.copyOnWrite = new CopyOnWrite(settings, servers, locations, self, random);
-    this.router = new RequestRouter(settings, servers, locations, capacity, quotas, packs, new ObjectRequests(settings, servers, locations), new OperatorRequests(servers, locations, balance));
-    this.changes = new NamespaceChanges(router, servers, leases, chunks, revocations, writers, snapshots, retirements, room, capacity, quotas, new MasterAudit(audit));
-    this.leaseRequests = new LeaseRequests(locations, leases, chunks, copyOnWrite, writers, deletions, packs, room, capacity, quotas);
-    this.chunkServers = new ChunkServerMessages(settings, self, servers, expectedServers, leases, leaseRequests, chunks, lengths, copyOnWrite, copies, balance, retirements);
+    this.router =
+        new RequestRouter(
+            settings,
+            servers,
+            locations,
+            capacity,
+            quotas,
+            packs,
+            new ObjectRequests(settings, servers, locations),
+            new OperatorRequests(servers, locations, balance));
+    this.changes =
+        new NamespaceChanges(
+            router,
+            servers,
+            leases,
+            chunks,
+            revocations,
+            writers,
+            snapshots,
+            retirements,
+            room,
+            capacity,
+            quotas,
+            new MasterAudit(audit));
+    this.leaseRequests =
+        new LeaseRequests(
+            locations,
+            leases,
+            chunks,
+            copyOnWrite,
+            writers,
+            deletions,
+            packs,
+            room,
+            capacity,
+            quotas);
+    this.chunkServers =
+        new ChunkServerMessages(
+            settings,
+            self,
+            servers,
+            expectedServers,
+            leases,
+            leaseRequests,
+            chunks,
+            lengths,
+            copyOnWrite,
+            copies,
+            balance,
+            retirements);
   }
 
   public void take(Turn turn, GfsMessage.ToMaster message) {

@@ -101,7 +101,8 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
       ActorContext<MasterCommand> context,
       TimerScheduler<MasterCommand> timers,
       Setup setup,
-      ActorRef<Standby.Command> standby, Starter starter) {
+      ActorRef<Standby.Command> standby,
+      Starter starter) {
     super(context);
     this.setup = setup;
     this.settings = setup.settings();
@@ -120,7 +121,9 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
   public static Behavior<MasterCommand> create(
       Setup setup, ActorRef<Standby.Command> standby, Starter starter) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new BatchQueue(context, timers, setup, standby, starter)));
+        context ->
+            Behaviors.withTimers(
+                timers -> new BatchQueue(context, timers, setup, standby, starter)));
   }
 
   private Behavior<MasterCommand> onCaughtUp(CaughtUp read) {

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
@@ -8,6 +7,7 @@ import dev.troupe.gfs.common.GfsAudit;
 import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.NamespacePath;
+import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.audit.Origin;

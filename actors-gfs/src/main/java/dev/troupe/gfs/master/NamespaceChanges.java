@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
@@ -18,13 +17,14 @@ import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.packs.Packs;
 import dev.troupe.gfs.master.quotas.Quotas;
+import dev.troupe.gfs.protocol.AttributeMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Carries out a client's change of the namespace (§4.1): holds its decision against the limits, ends
- * the leases in its way, logs it and answers.
+ * Carries out a client's change of the namespace (§4.1): holds its decision against the limits,
+ * ends the leases in its way, logs it and answers.
  */
 record NamespaceChanges(
     RequestRouter router,
@@ -49,7 +49,8 @@ record NamespaceChanges(
     }
     long bytes = ask.bytes() == Quota.HALF ? total.getAsLong() / 2 : ask.bytes();
     long files = ask.files() == Quota.HALF ? room.namesAtBest() / 2 : ask.files();
-    change(turn, new AttributeMessage.SetQuota(ask.replyTo(), ask.id(), ask.path(), bytes, files), 0);
+    change(
+        turn, new AttributeMessage.SetQuota(ask.replyTo(), ask.id(), ask.path(), bytes, files), 0);
   }
 
   /**

@@ -1,14 +1,10 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.protocol.PackMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.protocol.ObjectMessage.ObjectFound;
-import dev.troupe.gfs.protocol.ObjectMessage.PutObject;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.common.PackRange;
@@ -29,13 +25,16 @@ import dev.troupe.gfs.objects.ListRules;
 import dev.troupe.gfs.objects.ObjectException;
 import dev.troupe.gfs.objects.ObjectNames;
 import dev.troupe.gfs.objects.ObjectRules;
+import dev.troupe.gfs.protocol.ObjectMessage;
+import dev.troupe.gfs.protocol.ObjectMessage.ObjectFound;
+import dev.troupe.gfs.protocol.ObjectMessage.PutObject;
+import dev.troupe.gfs.protocol.PackMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Turns the requests that {@link ObjectRules} allow into events and answers. */
 record ObjectRequests(GfsSettings settings, Servers servers, Locations locations) {
-
 
   Decision decide(Turn turn, ObjectMessage.ObjectRequest request) {
     ObjectNames names = new NamespaceObjects(turn.state().names());

@@ -2,18 +2,18 @@ package dev.troupe.gfs.master;
 
 import dev.troupe.gfs.ChunkServerUsage;
 import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.protocol.OperatorMessage.AskUsage;
-import dev.troupe.gfs.protocol.OperatorMessage.Balance;
-import dev.troupe.gfs.protocol.OperatorMessage.Check;
-import dev.troupe.gfs.protocol.OperatorMessage.OperatorRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
-import dev.troupe.gfs.protocol.OperatorMessage.Usage;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.master.chunks.Balancer;
 import dev.troupe.gfs.master.chunks.Locations;
 import dev.troupe.gfs.master.chunks.Server;
 import dev.troupe.gfs.master.chunks.Servers;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.OperatorMessage.AskUsage;
+import dev.troupe.gfs.protocol.OperatorMessage.Balance;
+import dev.troupe.gfs.protocol.OperatorMessage.Check;
+import dev.troupe.gfs.protocol.OperatorMessage.OperatorRequest;
+import dev.troupe.gfs.protocol.OperatorMessage.Usage;
 import java.util.List;
 
 /**
@@ -24,8 +24,6 @@ record OperatorRequests(Servers servers, Locations locations, Balancer balance) 
 
   /** Chunkservers in one answer. */
   private static final int PAGE = 500;
-
-
 
   GfsMessage.Answer answer(Turn turn, OperatorRequest request) {
     if (request instanceof Check ask) {

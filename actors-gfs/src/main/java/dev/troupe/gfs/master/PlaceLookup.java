@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.GfsMessage;
@@ -20,6 +19,7 @@ import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.packs.PackRules;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;

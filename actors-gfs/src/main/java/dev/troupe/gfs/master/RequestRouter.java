@@ -1,13 +1,8 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.protocol.OperatorMessage;
-import dev.troupe.gfs.protocol.AttributeMessage;
-import dev.troupe.gfs.protocol.PackMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.CreateRecords;
 import dev.troupe.gfs.GfsMessage.Delete;
-import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
 import dev.troupe.gfs.GfsMessage.ListFolder;
 import dev.troupe.gfs.GfsMessage.Locate;
 import dev.troupe.gfs.GfsMessage.MakeFolder;
@@ -15,7 +10,6 @@ import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.OpenDraft;
 import dev.troupe.gfs.GfsMessage.Publish;
 import dev.troupe.gfs.GfsMessage.Rename;
-import dev.troupe.gfs.protocol.OperatorMessage.Retire;
 import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.master.chunks.Locations;
@@ -37,6 +31,12 @@ import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.packs.Packs;
 import dev.troupe.gfs.master.quotas.QuotaRules;
 import dev.troupe.gfs.master.quotas.Quotas;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
+import dev.troupe.gfs.protocol.OperatorMessage;
+import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
+import dev.troupe.gfs.protocol.OperatorMessage.Retire;
+import dev.troupe.gfs.protocol.PackMessage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,12 +1,12 @@
 package dev.troupe.gfs.master;
 
+import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.MasterStatus;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.annotation.InternalApi;
-import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.MasterStatus;
 
 /** What a master is given, in each of its lives. */
 @InternalApi

@@ -1,7 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.protocol.AttributeMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Delete;
@@ -15,6 +13,8 @@ import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.objects.ObjectProblem;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;

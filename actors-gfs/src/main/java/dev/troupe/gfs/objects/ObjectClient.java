@@ -1,6 +1,5 @@
 package dev.troupe.gfs.objects;
 
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
@@ -8,9 +7,10 @@ import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
-import dev.troupe.gfs.protocol.ObjectMessage.ObjectFound;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.PackRange;
+import dev.troupe.gfs.protocol.ObjectMessage;
+import dev.troupe.gfs.protocol.ObjectMessage.ObjectFound;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,16 +1,16 @@
 package dev.troupe.gfs.protocol;
 
+import dev.troupe.gfs.ContentSummary;
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.GfsMessage.Done;
+import dev.troupe.gfs.GfsMessage.FurtherAnswer;
+import dev.troupe.gfs.GfsMessage.FurtherRequest;
+import dev.troupe.gfs.GfsMessage.NewRequest;
+import dev.troupe.gfs.Quota;
 import dev.troupe.kryo.Growing;
 import dev.troupe.net.Address;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
-import dev.troupe.gfs.Quota;
-import dev.troupe.gfs.ContentSummary;
-import dev.troupe.gfs.Gfs;
-import dev.troupe.gfs.GfsMessage.FurtherRequest;
-import dev.troupe.gfs.GfsMessage.FurtherAnswer;
-import dev.troupe.gfs.GfsMessage.NewRequest;
-import dev.troupe.gfs.GfsMessage.Done;
 
 /** The requests for a path's attributes, size and quotas, and the master's answers. */
 @InternalApi

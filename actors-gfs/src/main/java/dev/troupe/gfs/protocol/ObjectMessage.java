@@ -1,5 +1,12 @@
 package dev.troupe.gfs.protocol;
 
+import dev.troupe.gfs.ChunkPlace;
+import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.GfsMessage.Done;
+import dev.troupe.gfs.GfsMessage.FurtherAnswer;
+import dev.troupe.gfs.GfsMessage.FurtherRequest;
+import dev.troupe.gfs.GfsMessage.NewRequest;
+import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.FileVersion;
@@ -10,13 +17,6 @@ import dev.troupe.kryo.Growing;
 import dev.troupe.net.Address;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
-import dev.troupe.gfs.ChunkPlace;
-import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsMessage.FurtherRequest;
-import dev.troupe.gfs.GfsMessage.FurtherAnswer;
-import dev.troupe.gfs.GfsMessage.NewRequest;
-import dev.troupe.gfs.GfsMessage.Done;
-import dev.troupe.gfs.GfsMessage.Status;
 
 /** The requests for S3's objects, and the master's answers. */
 @InternalApi

@@ -1,16 +1,16 @@
 package dev.troupe.gfs.protocol;
 
+import dev.troupe.gfs.Balancing;
+import dev.troupe.gfs.CheckedFiles;
+import dev.troupe.gfs.ChunkServerUsage;
+import dev.troupe.gfs.FileHealth;
+import dev.troupe.gfs.GfsMessage.Done;
+import dev.troupe.gfs.GfsMessage.FurtherAnswer;
+import dev.troupe.gfs.GfsMessage.FurtherRequest;
+import dev.troupe.gfs.Retirement;
 import dev.troupe.net.Address;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
-import dev.troupe.gfs.CheckedFiles;
-import dev.troupe.gfs.FileHealth;
-import dev.troupe.gfs.Balancing;
-import dev.troupe.gfs.Retirement;
-import dev.troupe.gfs.ChunkServerUsage;
-import dev.troupe.gfs.GfsMessage.FurtherRequest;
-import dev.troupe.gfs.GfsMessage.FurtherAnswer;
-import dev.troupe.gfs.GfsMessage.Done;
 
 /** Operators' requests about replicas, disks and retirements, and the master's answers. */
 @InternalApi

@@ -1,16 +1,16 @@
 package dev.troupe.gfs.protocol;
 
+import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.GfsMessage.Done;
+import dev.troupe.gfs.GfsMessage.FurtherAnswer;
+import dev.troupe.gfs.GfsMessage.FurtherRequest;
+import dev.troupe.gfs.GfsMessage.Publish;
+import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.kryo.Growing;
 import dev.troupe.net.Address;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
-import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsMessage.FurtherRequest;
-import dev.troupe.gfs.GfsMessage.FurtherAnswer;
-import dev.troupe.gfs.GfsMessage.Done;
-import dev.troupe.gfs.GfsMessage.Status;
-import dev.troupe.gfs.GfsMessage.Publish;
 
 /** The requests for packs, in which small files share a chunk, and the master's answers. */
 @InternalApi
@@ -24,7 +24,8 @@ public interface PackMessage {
    * @param idleMillis after so long without a file a writer leaves its pack, which then closes
    */
   @Growing
-  record Packing(long id, int mostBytes, int replication, long idleMillis) implements FurtherAnswer {}
+  record Packing(long id, int mostBytes, int replication, long idleMillis)
+      implements FurtherAnswer {}
 
   /** One that no master of 60466c04 can read. */
   sealed interface PackRequest extends FurtherRequest {}

@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce;
 
-import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.MapReduceMessage.FetchOutputs;
 import dev.troupe.mapreduce.MapReduceMessage.OutputBatch;
@@ -9,6 +8,7 @@ import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.commit;
 
-import java.util.Locale;
 import dev.troupe.mapreduce.api.Steps;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;

@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.AttemptOutcome;
 import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
 import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
 import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;

@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.leftover;
 
-import java.util.function.Function;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.MapReduceSettings;
@@ -10,6 +9,7 @@ import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;

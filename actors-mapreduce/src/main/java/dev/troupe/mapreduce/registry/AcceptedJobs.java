@@ -1,11 +1,11 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import java.io.BufferedInputStream;

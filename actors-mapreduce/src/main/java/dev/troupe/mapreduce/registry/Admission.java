@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobFingerprint;
@@ -23,6 +22,7 @@ import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.GivenInputs;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;

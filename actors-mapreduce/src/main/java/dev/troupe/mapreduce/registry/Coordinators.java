@@ -1,7 +1,5 @@
 package dev.troupe.mapreduce.registry;
 
-import java.util.function.Function;
-import java.util.function.BiFunction;
 import dev.troupe.mapreduce.AttemptReport;
 import dev.troupe.mapreduce.AttemptState;
 import dev.troupe.mapreduce.JobFiles;
@@ -26,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;

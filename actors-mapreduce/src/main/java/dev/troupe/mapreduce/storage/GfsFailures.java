@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.storage;
 
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import java.util.EnumSet;
 import java.util.Set;
@@ -10,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.IOOperationIncompleteException;
-import dev.troupe.mapreduce.JobFilesException;
 
 /** Translates the failures of GFS for a job, which asks whether another attempt may succeed. */
 @InternalApi

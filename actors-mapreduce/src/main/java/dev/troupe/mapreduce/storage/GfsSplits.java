@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce.storage;
 
-import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RangeCut;
@@ -47,8 +47,7 @@ public record GfsSplits(Gfs gfs) {
   public Source<ByteString, NotUsed> taken(Split split, SplitCut cut, long from) {
     long beyond = Math.min(split.fileLength(), split.end() + BEYOND);
     return read(split, from, beyond - from)
-        .concatLazy(
-            Source.lazySource(() -> read(split, beyond, split.fileLength() - beyond)))
+        .concatLazy(Source.lazySource(() -> read(split, beyond, split.fileLength() - beyond)))
         .takeWhile(bytes -> !cut.isComplete())
         .map(
             bytes -> {

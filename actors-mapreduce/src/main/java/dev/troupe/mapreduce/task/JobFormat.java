@@ -39,5 +39,4 @@ public final class JobFormat {
       "this job needs a newer version of Troupe on the masters' node; submit it again after the upgrade";
 
   private JobFormat() {}
-
 }

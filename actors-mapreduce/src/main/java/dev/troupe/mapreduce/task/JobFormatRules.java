@@ -15,10 +15,14 @@ public final class JobFormatRules {
 
   /** Whether only workers that report {@link JobFormat#TABLES} may run the planned job. */
   public static boolean needsTables(JobSpec job) {
-    return job.parameters().keySet().stream().anyMatch(name -> name.endsWith(JobFormat.NEEDS_TABLES));
+    return job.parameters().keySet().stream()
+        .anyMatch(name -> name.endsWith(JobFormat.NEEDS_TABLES));
   }
 
-  /** Whether the planned job needs the format {@link JobFormat#PIPELINES}: 60466c04 would run it wrongly. */
+  /**
+   * Whether the planned job needs the format {@link JobFormat#PIPELINES}: 60466c04 would run it
+   * wrongly.
+   */
   public static boolean needsNewest(JobSpec job) {
     return PipelineStage.is(job) || TableWrite.isAskedBy(job) || LoggedFiles.areIn(job);
   }

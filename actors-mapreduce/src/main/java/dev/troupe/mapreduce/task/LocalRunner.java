@@ -1,12 +1,12 @@
 package dev.troupe.mapreduce.task;
 
-import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.scratch.LocalGuard;
 import dev.troupe.mapreduce.task.files.InputListing;

@@ -2,11 +2,11 @@ package dev.troupe.mapreduce.upkeep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.commit.TableState.File;

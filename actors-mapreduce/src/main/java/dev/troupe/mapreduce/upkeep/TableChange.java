@@ -2,12 +2,12 @@ package dev.troupe.mapreduce.upkeep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.commit.Rewrite.Operation;
 import dev.troupe.mapreduce.commit.TableState;
@@ -160,8 +160,6 @@ public abstract class TableChange implements Chain {
     return all;
   }
 
-
-
   /** The files in which a {@link FindRows} has found rows, with their numbers. */
   Map<File, Long> found(Steps.Step search) {
     long length = Tables.await(files.inputs(List.of(PartNames.onlyPart(search)))).get(0).length();
@@ -313,7 +311,8 @@ public abstract class TableChange implements Chain {
               new SortKeys(),
               List.of(staged),
               ofSearch(chain, SortKeys.class, key, LoggedFiles.mappedIn(staged, mapping)));
-      Map<String, String> match = Map.of(SideFiles.PREFIX + RowMatch.KEYS, PartNames.onlyPart(keys));
+      Map<String, String> match =
+          Map.of(SideFiles.PREFIX + RowMatch.KEYS, PartNames.onlyPart(keys));
       Map<File, Long> found =
           found(
               chain.runWith(

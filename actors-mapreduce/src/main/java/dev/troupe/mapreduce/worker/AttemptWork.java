@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.worker;
 
-import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.mapreduce.GfsJobFiles;
@@ -19,6 +18,7 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FormerRules;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.MapperInputs;

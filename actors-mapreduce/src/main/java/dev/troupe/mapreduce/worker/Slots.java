@@ -1,8 +1,5 @@
 package dev.troupe.mapreduce.worker;
 
-import java.util.function.Consumer;
-import java.util.function.BiConsumer;
-import java.util.concurrent.CompletionStage;
 import dev.troupe.mapreduce.AttemptReport;
 import dev.troupe.mapreduce.AttemptState;
 import dev.troupe.mapreduce.MapReduceActors;
@@ -31,6 +28,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -121,7 +121,11 @@ public final class Slots {
   private long failed;
 
   public Slots(
-      ActorContext<?> context, Mailbox mailbox, WorkerSetup setup, RoomWatch.Starter starter, Found found) {
+      ActorContext<?> context,
+      Mailbox mailbox,
+      WorkerSetup setup,
+      RoomWatch.Starter starter,
+      Found found) {
     this.context = context;
     this.setup = setup;
     this.folder = new Folder(setup.folder());
@@ -222,7 +226,8 @@ public final class Slots {
     AttemptId id = order.attempt();
     pipelines.begin(order);
     ActorRef<TaskAttempt.Command> attempt =
-        context.spawn(TaskAttempt.create(order, setup, folder, jars, mailbox.reports()), id.toString());
+        context.spawn(
+            TaskAttempt.create(order, setup, folder, jars, mailbox.reports()), id.toString());
     mailbox.watch().accept(attempt, id.toString());
     attempts.put(id.toString(), new Running(attempt, order, begun));
     if (jobs.putIfAbsent(id.job(), number) == null) {

@@ -3,11 +3,11 @@ package dev.troupe.mapreduce.registry;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.MapReduceSettings.Limits;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.task.TestJobs;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;

@@ -1,11 +1,11 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.mapreduce.storage.GfsFailures;
 import dev.troupe.app.Parallel;
 import dev.troupe.app.gfs.Upload.Step;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.mapreduce.storage.GfsFailures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

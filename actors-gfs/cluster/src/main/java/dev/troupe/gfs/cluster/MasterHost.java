@@ -1,6 +1,5 @@
 package dev.troupe.gfs.cluster;
 
-import dev.troupe.gfs.master.Setup;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
@@ -11,6 +10,7 @@ import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Master;
 import dev.troupe.gfs.MasterStatus;
 import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;

@@ -1,12 +1,12 @@
 package dev.troupe.gfs.master.chunks;
 
-import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.Balancing;
 import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.protocol.OperatorMessage.Balance;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.master.metadata.NamespaceRules;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.OperatorMessage;
+import dev.troupe.gfs.protocol.OperatorMessage.Balance;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;

@@ -33,7 +33,8 @@ public final class Locations {
   /**
    * @param sinceNanos when this life of the master began
    */
-  public Locations(GfsSettings settings, Servers servers, ExpectedServers expectedServers, long sinceNanos) {
+  public Locations(
+      GfsSettings settings, Servers servers, ExpectedServers expectedServers, long sinceNanos) {
     this.settings = settings;
     this.servers = servers;
     this.expectedServers = expectedServers;

@@ -1,7 +1,5 @@
 package dev.troupe.gfs.master.chunks;
 
-import dev.troupe.gfs.protocol.PackMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
@@ -12,6 +10,8 @@ import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.ObjectMessage;
+import dev.troupe.gfs.protocol.PackMessage;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.annotation.InternalApi;

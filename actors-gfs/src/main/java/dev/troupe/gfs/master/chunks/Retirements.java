@@ -1,9 +1,7 @@
 package dev.troupe.gfs.master.chunks;
 
-import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.Retirement;
@@ -11,6 +9,8 @@ import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.ChunkHolders;
 import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.OperatorMessage;
+import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,8 +13,6 @@ import java.util.random.RandomGenerator;
 /** Chooses the chunkservers of a {@link NewVersion}. */
 record VersionMembers(Servers servers, Locations locations, RandomGenerator random) {
 
-
-
   /** Each joiner is to copy from the member that has the least to do. */
   void occupy(NewVersion next, List<Server> members) {
     for (Address joiner : next.joiners) {

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsEvent;
@@ -10,6 +9,7 @@ import dev.troupe.gfs.GfsMessage.Publish;
 import dev.troupe.gfs.GfsMessage.Reopen;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.protocol.PackMessage;
 import java.util.List;
 import java.util.Locale;
 import org.apache.pekko.annotation.InternalApi;

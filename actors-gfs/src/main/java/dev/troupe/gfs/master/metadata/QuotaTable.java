@@ -116,7 +116,8 @@ public record QuotaTable(Namespace names) {
 
   /** The ids of the hidden names that are charged to a quota, the oldest first. */
   public Iterator<Long> deletions(String quota) {
-    return LazyIterators.map(keys(DELETED_BY_QUOTA, quota + HiddenName.END_OF_PATH, ""), HiddenName::idOf);
+    return LazyIterators.map(
+        keys(DELETED_BY_QUOTA, quota + HiddenName.END_OF_PATH, ""), HiddenName::idOf);
   }
 
   QuotaTable withLimits(String path, long bytes, long files) {
@@ -170,7 +171,8 @@ public record QuotaTable(Namespace names) {
   private Iterator<String> keys(long kind, String prefix, String from) {
     byte[] first = Packer.encode(from.compareTo(prefix) > 0 ? from : prefix);
     return LazyIterators.takeWhile(
-        LazyIterators.map(table().within(kind, first).iterator(), row -> Unpacker.decode(row.name())),
+        LazyIterators.map(
+            table().within(kind, first).iterator(), row -> Unpacker.decode(row.name())),
         key -> key.startsWith(prefix));
   }
 

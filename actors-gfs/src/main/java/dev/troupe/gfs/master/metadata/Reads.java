@@ -1,7 +1,5 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.protocol.AttributeMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.ListFolder;
 import dev.troupe.gfs.GfsMessage.Listing;
@@ -15,6 +13,8 @@ import dev.troupe.gfs.common.PackedListing;
 import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
 import dev.troupe.gfs.master.metadata.Tables.Table;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

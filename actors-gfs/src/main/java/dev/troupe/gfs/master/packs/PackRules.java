@@ -1,14 +1,9 @@
 package dev.troupe.gfs.master.packs;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.GfsEvent;
-import dev.troupe.gfs.protocol.PackMessage.MovePacked;
-import dev.troupe.gfs.protocol.PackMessage.OpenPack;
-import dev.troupe.gfs.protocol.PackMessage.PublishPacked;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Status;
-import dev.troupe.gfs.protocol.PackMessage.Unpack;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.Bundles;
@@ -22,6 +17,11 @@ import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.master.metadata.NamespaceRules;
 import dev.troupe.gfs.master.metadata.PackEntry;
 import dev.troupe.gfs.master.metadata.PackTable;
+import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.PackMessage.MovePacked;
+import dev.troupe.gfs.protocol.PackMessage.OpenPack;
+import dev.troupe.gfs.protocol.PackMessage.PublishPacked;
+import dev.troupe.gfs.protocol.PackMessage.Unpack;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master.packs;
 
-import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
@@ -10,6 +9,7 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.PackEntry;
 import dev.troupe.gfs.master.metadata.TableSweep;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.net.Address;
 import java.util.Optional;
 import java.util.TreeMap;

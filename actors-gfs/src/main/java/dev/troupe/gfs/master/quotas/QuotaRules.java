@@ -1,12 +1,9 @@
 package dev.troupe.gfs.master.quotas;
 
-import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.MakeFolder;
-import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
 import dev.troupe.gfs.GfsMessage.Refused;
-import dev.troupe.gfs.protocol.AttributeMessage.SetQuota;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
@@ -21,6 +18,9 @@ import dev.troupe.gfs.master.metadata.QuotaEvents;
 import dev.troupe.gfs.master.metadata.QuotaRow;
 import dev.troupe.gfs.master.metadata.QuotaTable;
 import dev.troupe.gfs.master.metadata.Reads;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
+import dev.troupe.gfs.protocol.AttributeMessage.SetQuota;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;

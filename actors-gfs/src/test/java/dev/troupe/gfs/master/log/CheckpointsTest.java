@@ -2,9 +2,6 @@ package dev.troupe.gfs.master.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.protocol.AttributeMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
-import dev.troupe.gfs.master.Setup;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
@@ -21,12 +18,15 @@ import dev.troupe.gfs.Master;
 import dev.troupe.gfs.MasterCommand;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.WholeCheckpoint;
 import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.ObjectKey;
 import dev.troupe.gfs.objects.ObjectMetadata;
+import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
@@ -137,7 +137,8 @@ class CheckpointsTest {
                 0,
                 0,
                 List.of(),
-                "", null));
+                "",
+                null));
   }
 
   @Test

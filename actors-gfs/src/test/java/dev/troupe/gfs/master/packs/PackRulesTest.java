@@ -2,14 +2,10 @@ package dev.troupe.gfs.master.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.net.audit.Audit;
-import dev.troupe.gfs.protocol.PackMessage;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
-import dev.troupe.gfs.protocol.PackMessage.MovePacked;
-import dev.troupe.gfs.protocol.PackMessage.OpenPack;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.GfsSettings;
@@ -27,9 +23,13 @@ import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.PackEntry;
 import dev.troupe.gfs.master.metadata.PackTable;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.PackMessage.MovePacked;
+import dev.troupe.gfs.protocol.PackMessage.OpenPack;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
+import dev.troupe.net.audit.Audit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -234,7 +234,8 @@ class PackRulesTest {
 
   private KryoMessage answer(GfsMessage.MasterRequest request) {
     Turn own = new Turn(turn.state(), 0, 1);
-    new ActiveMaster(settings, peers, CLIENT, new SplittableRandom(1), new Audit(), 0).take(own, request);
+    new ActiveMaster(settings, peers, CLIENT, new SplittableRandom(1), new Audit(), 0)
+        .take(own, request);
     List<KryoMessage> sent = new ArrayList<>();
     own.sendAll(
         new Network() {

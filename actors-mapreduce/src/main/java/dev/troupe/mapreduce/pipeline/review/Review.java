@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.pipeline.review;
 
-import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.pipeline.join.JoinSpec;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
+import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.task.packing.OutputKinds;

@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.pipeline.run;
 
-import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
@@ -11,6 +10,7 @@ import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Partitioner;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
@@ -165,9 +165,7 @@ public record StageJob(
         .parameter(PipelineStage.NUMBER, String.valueOf(stage.number()))
         .sideFile(PLAN_FILE, path);
     for (BroadcastJoin join : stage.broadcasts()) {
-      job.sideFile(
-          broadcastFile(join.stage()),
-          PartNames.onlyPart(done.get(join.stage())));
+      job.sideFile(broadcastFile(join.stage()), PartNames.onlyPart(done.get(join.stage())));
     }
     for (int i = 0; i < stage.feeds().size(); i++) {
       defineFeed(i, stage.feeds().get(i), job);

@@ -25,8 +25,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * The {@link JitTraining} of a node whose last job had tables. One training run for both would leave
- * compiled code that suits neither.
+ * The {@link JitTraining} of a node whose last job had tables. One training run for both would
+ * leave compiled code that suits neither.
  */
 final class TableTraining {
   private static final int ROUNDS = 5;

@@ -159,7 +159,8 @@ public final class Convert implements Chain {
     }
     copying.put(SideFiles.PREFIX + FoundColumns.OF_OUTPUT, PartNames.onlyPart(columns));
     copying.putAll(ofCopy);
-    return new Converted(steps.run(new Copy(), steps.inputs(), copying), PartNames.onlyPart(columns));
+    return new Converted(
+        steps.run(new Copy(), steps.inputs(), copying), PartNames.onlyPart(columns));
   }
 
   /**
@@ -224,7 +225,9 @@ public final class Convert implements Chain {
             && !given.containsKey(LIKE)
             && !OutputKinds.isDelta(given);
     Optional<String> model =
-        byDays ? SiblingPartitions.lastFile(chain.backend().output(), chain.backend()) : Optional.empty();
+        byDays
+            ? SiblingPartitions.lastFile(chain.backend().output(), chain.backend())
+            : Optional.empty();
     String table =
         like.isEmpty() && model.isEmpty() && chain.inputs().size() == 1
             ? chain.inputs().get(0)
@@ -279,8 +282,6 @@ public final class Convert implements Chain {
   public static boolean findsTypes(JobSpec job) {
     return job.parameters().containsKey(OUTPUT_FOLDER) && !job.parameters().containsKey(MODEL);
   }
-
-
 
   private static JobBuilder findColumns(JobBuilder job) {
     return job.input(InputKind.TABLE).mapper(FindColumns.class);
