@@ -1,6 +1,6 @@
 """Plain tables of pandas, pyarrow and polars keep their types through delete, upsert and compact, or are refused."""
 import datetime as dt, decimal, glob, json, os
-import pandas as pd, polars as pl, pyarrow as pa, pyarrow.parquet as pq
+import duckdb, pandas as pd, polars as pl, pyarrow as pa, pyarrow.parquet as pq
 from peers import refused, rows, same, troupe
 
 
@@ -73,7 +73,56 @@ def keeps(name, write, upserts=True):
             .filter(pl.col('id') != 2).to_dicts(), key=lambda row: row['id'])
 
 
+def folders(path):
+    return sorted(glob.glob('**/*=*', root_dir=path, recursive=True))
+
+
+def in_each_library(path, stored):
+    """The types and the rows. pyarrow reads a column from the folders or from the files, but not from both."""
+    frame = pl.read_parquet(path)
+    table = pq.read_table(path, partitioning=None if stored else 'hive')
+    result = duckdb.sql(f"from '{path}/**/*.parquet'")
+    return [(frame.schema, rows(frame.to_dicts())), (table.schema.remove_metadata(), rows(table.to_pylist())),
+            (result.columns, result.types, rows(result.to_arrow_table().to_pylist()))]
+
+
+def keeps_folders(name, write, keys, stored=True):
+    """Afterwards the table is as if its own writer had written the rows. The last key of each column is new."""
+    def of(ids, places):
+        return pl.DataFrame({'id': ids, **{column: pl.Series(values).gather(places) for column, values in keys.items()},
+                             'note': [f'n{i}' for i in ids]})
+
+    table = '/lake/' + name
+    write(of([1, 2, 3, 4, 5], [0, 0, 0, 1, 1]), name, list(keys))
+    write(of([1, 3, 4, 5, 6, 7], [0, 0, 0, 1, 1, -1]), name + '-expected', list(keys))
+    of([4, 6, 7], [0, 1, -1]).write_parquet(name + '.parquet')
+    troupe('gfs', 'put', '-r', name, table)
+    troupe('gfs', 'put', name + '.parquet', f'/{name}.parquet')
+    troupe('table', 'delete', '--where', 'id=2', table)
+    troupe('table', 'upsert', '--by', 'id', f'/{name}.parquet', table)
+    troupe('gfs', 'get', '-r', table, name + '-changed')
+    troupe('table', 'compact', table)
+    troupe('gfs', 'get', '-r', table, name + '-merged')
+    for folder in name + '-changed', name + '-merged':
+        for look in folders, lambda path: in_each_library(path, stored):
+            assert look(folder) == look(name + '-expected'), (folder, look(folder), look(name + '-expected'))
+    print(f'  {name}: the same folders, types and rows')
+
+
 def run():
+    def by_polars(frame, path, by):
+        frame.write_parquet(path, partition_by=by)
+
+    towns = ['Köln', 'a/b & c', 'São Paulo']
+    days = [dt.date(2026, 12, day) for day in (1, 2, 3)]
+    times = [dt.datetime(2026, 12, day, 9) for day in (1, 2)]
+    keeps_folders('by-arrow', lambda frame, path, by: pq.write_to_dataset(frame.to_arrow(), path, by),
+                  {'town': towns, 'street': towns[::-1]}, stored=False)
+    keeps_folders('by-polars', by_polars, {'town': towns, 'n': [1, None, 3], 'day': days})
+    keeps_folders('by-others', by_polars, {
+        'at': times, 'zoned': pl.Series(times).dt.replace_time_zone('Asia/Tokyo'), 'paid': [True, False],
+        'total': [decimal.Decimal('1.50'), decimal.Decimal('2.00')], 'share': [1.0, 2.5],
+        'kind': pl.Series(['a', 'b'], dtype=pl.Categorical)})
     keeps('frames', lambda ids, path: frame(ids).to_parquet(path))
     keeps('indexed', lambda ids, path: frame(ids, 'ns').set_index('id').to_parquet(path))
     keeps('polars', lambda ids, path: of_polars(ids).write_parquet(path))

@@ -6,6 +6,7 @@ import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.key.EarlierRun;
+import dev.troupe.mapreduce.task.table.Column;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -101,26 +102,53 @@ final class FolderCommitter implements TableCommitter {
    */
   private record Change(List<String> replaced, Map<String, Long> notes) {}
 
+  /** Of the table and of the run, if they have files. */
+  private record Layouts(Optional<Layout> theirs, Optional<Layout> ours) {
+
+    /** The folders' columns that have one type in both. */
+    List<Column> typedFolders() {
+      return theirs.stream()
+          .flatMap(
+              table ->
+                  table.columns().orElse(List.of()).stream()
+                      .filter(one -> table.folders().contains(one.name())))
+          .filter(
+              one ->
+                  ours.flatMap(run -> run.kindOfFolder(one.name())).equals(Optional.of(one.kind())))
+          .toList();
+    }
+  }
+
   private static CompletionStage<Optional<Map<String, Long>>> commit(
-      JobFiles files, TableWrite write, String state, TableFiles table, TableFiles parts) {
+      JobFiles files, TableWrite write, String state, TableFiles table, TableFiles staged) {
     return (write.mode().keepsRows()
             ? TableModel.of(files, table)
             : TableModel.ifReadable(files, table))
         .thenCombine(
-            TableModel.of(files, parts),
+            TableModel.of(files, staged),
             (theirs, ours) ->
-                decide(
-                    write,
-                    state,
-                    table,
-                    parts,
-                    theirs.map(TableModel::layout),
-                    ours.map(TableModel::layout)))
+                new Layouts(theirs.map(TableModel::layout), ours.map(TableModel::layout)))
         .thenCompose(
-            change ->
-                stageKeys(new KeyFolders(files, write), table, parts, change)
-                    .thenCompose(keys -> merge(files, write, table, parts, keys))
-                    .thenApply(merged -> merged ? Optional.of(change.notes()) : Optional.empty()));
+            both ->
+                new StagedFolders(files, table, staged)
+                    .rename(
+                        write.mode().keepsRows() ? both.typedFolders() : List.of(),
+                        write.rewrite().isPresent())
+                    .thenCompose(
+                        parts ->
+                            carryOut(
+                                files,
+                                write,
+                                table,
+                                parts,
+                                decide(write, state, table, parts, both.theirs(), both.ours()))));
+  }
+
+  private static CompletionStage<Optional<Map<String, Long>>> carryOut(
+      JobFiles files, TableWrite write, TableFiles table, TableFiles parts, Change change) {
+    return stageKeys(new KeyFolders(files, write), table, parts, change)
+        .thenCompose(keys -> merge(files, write, table, parts, keys))
+        .thenApply(merged -> merged ? Optional.of(change.notes()) : Optional.empty());
   }
 
   private static CompletionStage<KeyFolders.Upkeep> stageKeys(

@@ -21,6 +21,7 @@ import dev.troupe.mapreduce.task.table.FileFacts;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.FoundColumns;
 import dev.troupe.mapreduce.task.table.ParquetValues;
+import dev.troupe.mapreduce.task.table.StoredFolders;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.table.TypeNotes;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ final class FileRewriter {
   /** One old file of a plain table for each set of stored types. */
   private final Map<Map<String, String>, String> types = new HashMap<>();
 
+  private final StoredFolders stored = new StoredFolders(new TreeMap<>());
   private final TypeNotes notes;
   private long oldRows;
   private int written;
@@ -85,6 +87,11 @@ final class FileRewriter {
           if (!table.hasLog()) {
             types.putIfAbsent(facts.types(), file.path());
             notes.add(file.path(), facts);
+            for (String column : table.shape().partitionedBy()) {
+              if (facts.columns().contains(column)) {
+                stored.places().merge(column, facts.columns().indexOf(column), Math::min);
+              }
+            }
           }
         });
   }
@@ -121,6 +128,9 @@ final class FileRewriter {
     if (stores("TIME_")) {
       all.put("output.times", "native");
     }
+    if (!stored.places().isEmpty()) {
+      all.put(StoredFolders.PARAMETER, stored.toParameter());
+    }
     Optional<String> text = notes.text();
     if (text.isPresent()) {
       all.put(
@@ -129,10 +139,15 @@ final class FileRewriter {
     return all;
   }
 
-  /** Refuses parts with new rows unless they have the types of which their notes speak. */
-  void checkNotesFit(Steps.Step copy) {
-    if (notes.text().isPresent()) {
-      Footers.forEach(files, partsOf(copy), (part, facts) -> checkTypes(facts));
+  /**
+   * Refuses parts with new rows unless they have the types of which their notes speak, and folders
+   * that the table's writer would read.
+   */
+  void checkNewRows(Steps.Step copy) {
+    if (notes.text().isPresent() || !stored.places().isEmpty()) {
+      List<File> parts = partsOf(copy);
+      Footers.forEach(files, parts, (part, facts) -> checkTypes(facts));
+      UpkeepRules.checkNewTimes(table, stored.places().keySet(), parts);
     }
   }
 
@@ -176,7 +191,7 @@ final class FileRewriter {
               .formatted(table.path(), rows, oldRows - leftOut));
     }
     Map<Map<String, String>, String> folders = new HashMap<>();
-    old.forEach(file -> folders.put(FolderColumns.of(file.partition() + "/"), file.partition()));
+    old.forEach(file -> folders.put(valuesOf(file), file.partition()));
     // A plain table has its columns only in its files.
     boolean keepsEmpty = !table.hasLog() && old.size() == table.files().size() && rows == 0;
     Tables.await(files.makeFolder(staged));
@@ -209,10 +224,17 @@ final class FileRewriter {
         .toList();
   }
 
-  /** Rows of a plain table stay in their folder, however its writer has escaped the name. */
+  private Map<String, String> valuesOf(File file) {
+    return FolderColumns.of(
+        file.partition() + "/",
+        table.shape().columns().stream()
+            .filter(column -> stored.places().containsKey(column.name()))
+            .toList());
+  }
+
+  /** Rows of a plain table stay in their folder, however its writer has spelt the name. */
   private String folderOf(File part, Map<Map<String, String>, String> folders) {
-    String folder =
-        table.hasLog() ? part.partition() : folders.get(FolderColumns.of(part.partition() + "/"));
+    String folder = table.hasLog() ? part.partition() : folders.get(valuesOf(part));
     if (folder == null) {
       throw new InvalidJobException(
           "rows would move to the folder %s%s, as the table spells its value in another way, so nothing was changed"

@@ -354,7 +354,7 @@ public abstract class TableChange implements Chain {
       byte[] columns = ColumnLists.text(table.shape().columns()).getBytes(UTF_8);
       copying.put(SideFiles.PREFIX + WholeRows.COLUMNS, chain.save("-columns", columns));
       Convert.Converted converted = Convert.convert(chain, copying);
-      model.checkNotesFit(converted.rows());
+      model.checkNewRows(converted.rows());
       return converted;
     }
 

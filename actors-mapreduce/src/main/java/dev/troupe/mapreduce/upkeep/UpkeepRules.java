@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,9 @@ final class UpkeepRules {
 
   /** More values would cost each task more than they let it skip. */
   private static final int MOST_FILTERED = 1_000;
+
+  private static final Set<Column.Kind> TIMES =
+      Set.of(Column.Kind.TIME, Column.Kind.DATE_TIME, Column.Kind.INSTANT);
 
   private UpkeepRules() {}
 
@@ -168,12 +172,40 @@ final class UpkeepRules {
         .collect(Collectors.toSet());
   }
 
+  /**
+   * Refuses a part in a new folder by a time that the files store too. polars takes the form of all
+   * such names from one of them, and Troupe's form is another.
+   */
+  static void checkNewTimes(TableState table, Set<String> stored, List<File> parts) {
+    for (Column column : table.shape().columns()) {
+      if (stored.contains(column.name()) && TIMES.contains(column.kind())) {
+        Function<File, String> time =
+            file -> FolderColumns.of(file.path(), List.of(column)).get(column.name());
+        Set<String> known = table.files().stream().map(time).collect(Collectors.toSet());
+        for (String text : parts.stream().map(time).toList()) {
+          if (text != null && !known.contains(text)) {
+            throw new InvalidJobException(
+                ("%s has no folder for %s=%s yet, and Troupe spells times in another way than the"
+                        + " table's writer, so nothing was changed; `mr convert --mode replace-all"
+                        + " %1$s %1$s` gives all folders Troupe's names")
+                    .formatted(table.path(), column.name(), text));
+          }
+        }
+      }
+    }
+  }
+
   /** Refuses a new file that stores a column of an old one in another way. */
   static void checkTypes(String table, Map<String, String> before, String file, FileFacts after) {
     before.forEach(
         (column, type) -> {
-          String now = after.types().getOrDefault(column, "left out");
-          if (!now.equals(type)) {
+          String now = after.types().get(column);
+          if (now == null) {
+            throw new InvalidJobException(
+                ("%s has the column %s, which a new file would lack, so nothing was changed; `mr convert"
+                        + " --mode replace-all %s %<s` gives all files the same columns")
+                    .formatted(file, column, table));
+          } else if (!now.equals(type)) {
             throw new InvalidJobException(
                 ("%s stores the column %s as %s, which would be %s in its place, so nothing was changed; `mr convert --mode"
                         + " replace-all %s %<s` gives all files Troupe's types")

@@ -36,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -493,6 +494,101 @@ class UpkeepTest {
 
     run(upsert(Logs.json(whole.replace("4", "null"))));
     assertThat(rows()).containsExactly(Logs.json("a {'tax':2,'tip':3} 1 null"));
+  }
+
+  /** All folders of the table, with or without files. */
+  private List<String> folders(String below) {
+    return await(files.names(table + below)).stream()
+        .filter(name -> name.contains("="))
+        .map(name -> below + "/" + name)
+        .flatMap(folder -> Stream.concat(Stream.of(folder), folders(folder).stream()))
+        .toList();
+  }
+
+  private void load(String mode, String rows) {
+    run(new Convert(), List.of(csv(rows)), Map.of("output.kind", "parquet", "output.mode", mode));
+  }
+
+  @Test
+  void everyWriterTakesTheFoldersThatATableHas() throws IOException {
+    String town = "/town=K%C3%B6ln";
+    List<String> before = List.of(town, town + "/app=a%20b", town + "/app=c%26d");
+    file(before.get(1).substring(1) + "/1.parquet", 1);
+    file(before.get(2).substring(1) + "/2.parquet", 2);
+
+    for (Runnable write :
+        List.<Runnable>of(
+            () -> load("append", "id,town,app;3,Köln,a b;4,Köln,a b"),
+            () -> run(delete("id", "3")),
+            () -> run(upsert("id,town,app;1,Köln,c&d;5,Köln,a b")),
+            () -> run(compact().orElseThrow()),
+            () -> run(delete("app", "c&d")),
+            () -> load("replace-folders", "id,town,app;6,Köln,c&d"),
+            () ->
+                run(
+                    new Convert(),
+                    List.of(table),
+                    Map.of("output.kind", "parquet", "output.mode", "replace-all")))) {
+      write.run();
+      assertThat(folders("")).containsExactlyInAnyOrderElementsOf(before);
+    }
+    assertThat(rows()).containsExactly("a b 4 Köln", "a b 5 Köln", "c&d 6 Köln");
+  }
+
+  /** A file as polars writes it, with its folder's column before the others. */
+  private void storing(String folder, Column.Kind kind, Object value, long id) {
+    await(
+        files.write(
+            "%s/%s/%s.parquet".formatted(table, folder, id),
+            Logs.parquet(List.of(Column.of("k", kind), Logs.ID), value, id)));
+  }
+
+  private List<List<String>> storedColumns() throws IOException {
+    List<List<String>> all = new ArrayList<>();
+    for (FileTree.Entry file : await(files.listing(List.of(table))).files()) {
+      FileEnd bytes = new FileEnd(await(LogSource.of(files).read(file)), file.length());
+      all.add(BinaryFormat.named(BinaryFormat.PARQUET).facts(bytes).columns());
+    }
+    return all;
+  }
+
+  @Test
+  void filesThatStoreTheirFoldersColumnsGoOnStoringThem() throws IOException {
+    for (long id = 1; id <= 3; id++) {
+      storing("k=1.00", Column.Kind.DOUBLE, 1.0, id);
+    }
+    load("append", "id,k;4,1");
+
+    run(compact().orElseThrow());
+    assertThat(run(delete("id", "1"))).isEqualTo(new Result(0, 1, 1, 1));
+    assertThat(run(upsert("id,k;2,2.5;5,1;6,"))).isEqualTo(new Result(3, 1, 1, 1));
+
+    assertThat(rows()).containsExactly("2 2.5", "3 1.0", "4 1.0", "5 1.0", "6 null");
+    assertThat(storedColumns()).containsOnly(List.of("k", "id"));
+    assertThat(folders(""))
+        .containsExactlyInAnyOrder("/k=1.00", "/k=2.5", "/k=__HIVE_DEFAULT_PARTITION__");
+  }
+
+  @Test
+  void aStoredValueThatIsNotItsFoldersIsRefused() {
+    storing("k=a", Column.Kind.STRING, "a", 1);
+    storing("k=a", Column.Kind.STRING, "b", 2);
+    storing("k=b", Column.Kind.STRING, "b", 3);
+    storing("k=b", Column.Kind.STRING, "b", 4);
+
+    assertThatThrownBy(() -> run(compact().orElseThrow()))
+        .hasMessageContaining("k=a/2.parquet stores k=b, which is not what its folder says");
+  }
+
+  @Test
+  void anUpsertMakesNoFolderByAStoredTime() {
+    String folder = "k=2026-12-01%2009%3A00%3A00.000000";
+    storing(folder, Column.Kind.DATE_TIME, LocalDateTime.of(2026, 12, 1, 9, 0), 1);
+
+    run(upsert("id,k;2,2026-12-01T09:00:00"));
+    assertThatThrownBy(() -> run(upsert("id,k;3,2026-12-02T09:00:00")))
+        .hasMessageContaining("has no folder for k=2026-12-02T09:00");
+    assertThat(folders("")).containsExactly("/" + folder);
   }
 
   /** Copies a file that pandas has written into the table. */

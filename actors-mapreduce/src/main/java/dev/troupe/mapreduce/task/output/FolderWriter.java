@@ -19,6 +19,7 @@ import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.PlainCodec;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.RowWriter;
+import dev.troupe.mapreduce.task.table.StoredFolders;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
@@ -75,13 +76,14 @@ public final class FolderWriter implements RowWriter {
     this.sorting = sorting;
     this.opener = opener;
     List<String> by = TableParameters.folders(job);
-    inFolders = by.stream().mapToInt(ColumnNames.of(columns)::indexOf).toArray();
+    List<String> names = ColumnNames.of(columns);
+    inFolders = by.stream().mapToInt(names::indexOf).toArray();
     // The commit takes the types of Delta Lake's partitions from the files.
     delta = OutputKinds.isDelta(job.parameters());
     isoTimes = job.parameters().containsKey(FolderColumns.ISO_TIMES);
     inFiles =
-        IntStream.range(0, columns.size())
-            .filter(i -> delta || !by.contains(columns.get(i).name()))
+        StoredFolders.of(job.parameters()).inFile(names, delta ? List.of() : by).stream()
+            .mapToInt(names::indexOf)
             .toArray();
     // In JSON the values of one column may differ in their types.
     boolean json = OutputKinds.table(job).orElseThrow() == OutputKind.JSON_LINES;

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -372,9 +373,11 @@ public final class Convert implements Chain {
         throw new InvalidJobException(
             file.path() + " has no types to take; only Parquet and Avro store them");
       }
+      // The file notes their types, or stores them.
       List<Column> folders =
           file.row().children().stream()
-              .filter(one -> file.notedFolders().contains(one.name()))
+              .filter(one -> FolderColumns.of(file.path()).containsKey(one.name()))
+              .filter(one -> !file.folderTexts().contains(one.name()))
               .toList();
       context.emit(
           new FoundColumns(Column.row(file.own()), Column.row(folders)).toJson(), Nothing.NOTHING);
@@ -426,6 +429,7 @@ public final class Convert implements Chain {
     private Optional<RowMatch> leftOut;
     private Optional<WholeRows> whole;
     private boolean rewrites;
+    private Consumer<Object[]> inItsFolder = row -> {};
 
     @Override
     public void define(JobBuilder job) {
@@ -439,6 +443,9 @@ public final class Convert implements Chain {
       whole = WholeRows.of(context.parameters());
       rewrites = context.parameters().asMap().containsKey(LoggedInput.ONLY_FILES);
       columns = found.row().children();
+      if (rewrites) {
+        inItsFolder = StoredFolders.of(context.parameters().asMap()).check(context.file(), columns);
+      }
       untypedFolders = found.untypedFolders();
       columns.forEach(column -> places.put(column.name(), places.size()));
       ChosenTypes chosen = new ChosenTypes(context.parameters());
@@ -500,6 +507,7 @@ public final class Convert implements Chain {
       } catch (BadValue e) {
         throw misfit(e, context);
       }
+      inItsFolder.accept(values);
       context.emit(values, Nothing.NOTHING);
     }
 

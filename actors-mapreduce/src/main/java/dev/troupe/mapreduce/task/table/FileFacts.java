@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.table;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
@@ -7,6 +8,7 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * What the footer of a file of Parquet says about all its rows.
  *
+ * @param columns the names of the outermost ones, in their order
  * @param types the stored type of each leaf, by a path such as {@code lines[].price}. They are
  *     equal where other programs see the same type.
  * @param complete the columns that are known to have a value in each row
@@ -14,4 +16,8 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public record FileFacts(
-    long rows, Map<String, String> types, Set<String> complete, Map<String, String> notes) {}
+    long rows,
+    List<String> columns,
+    Map<String, String> types,
+    Set<String> complete,
+    Map<String, String> notes) {}

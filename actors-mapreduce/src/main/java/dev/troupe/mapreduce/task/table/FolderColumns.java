@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.api.Parameters;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -37,6 +38,9 @@ public final class FolderColumns {
 
   private static final Pattern SPECIAL_IN_URLS = Pattern.compile("[^\\w.~-]|" + SPECIAL.pattern());
 
+  /** In a name that has Hive's escapes already. */
+  private static final Pattern LEFT_BY_HIVE = Pattern.compile("[^\\w.~%=-]");
+
   private static final int LONGEST_NAME = 255;
 
   private FolderColumns() {}
@@ -53,6 +57,33 @@ public final class FolderColumns {
       }
     }
     return values;
+  }
+
+  /**
+   * Likewise, but a value that fits the type of one of these columns has Troupe's {@link #text}, so
+   * that {@code 1.50} and {@code 1.5} of a decimal are equal.
+   */
+  public static Map<String, String> of(String path, List<Column> typed) {
+    Map<String, String> values = of(path);
+    for (Column column : typed) {
+      String text = values.get(column.name());
+      if (text != null && !column.isUntyped()) {
+        Scalars scalars = new Scalars(new Parameters(Map.of()), Rows.Syntax.FOLDER);
+        try {
+          values.put(column.name(), text(scalars.convert(text, column.kind())));
+        } catch (BadValue otherType) {
+          // It is equal only to the same text.
+        }
+      }
+    }
+    return values;
+  }
+
+  /** A plain value as a folder's name has it, without escapes; null for a missing one. */
+  static String text(Object value) {
+    return value == null
+        ? null
+        : PlainText.of(value instanceof BigDecimal number ? number.stripTrailingZeros() : value);
   }
 
   /** The values in the unbroken run of such names that ends a folder's path. */
@@ -95,17 +126,32 @@ public final class FolderColumns {
   }
 
   private static String name(String column, Object value, Pattern special) {
-    String text =
-        PlainText.of(value instanceof BigDecimal number ? number.stripTrailingZeros() : value);
+    String text = text(value);
     String name =
-        escaped(column, special) + "=" + (value == null ? MISSING : escaped(text, special));
-    if (text.isEmpty()) {
+        escaped(column, special) + "=" + (text == null ? MISSING : escaped(text, special));
+    if ("".equals(text)) {
       throw new BadValue("an empty string cannot name a folder, but an empty Optional can")
           .in(column);
     } else if (name.getBytes(UTF_8).length > LONGEST_NAME) {
       throw BadValue.of(value, "is too long for a folder's name").in(column);
     }
     return name;
+  }
+
+  /** Whether a name escapes what Hive leaves as it is, as Arrow, polars and DuckDB do. */
+  public static boolean isEscapedAsUrl(String name) {
+    return name.indexOf('=') > 0
+        && ESCAPED
+            .matcher(name)
+            .results()
+            .map(run -> SPECIAL.matcher(unescaped(run.group())).replaceAll(""))
+            .anyMatch(LEFT_BY_HIVE.asPredicate());
+  }
+
+  /** One of Troupe's names as those programs write it, unless that would be too long. */
+  public static String escapedAsUrl(String name) {
+    String longer = escaped(name, LEFT_BY_HIVE);
+    return name.indexOf('=') > 0 && longer.length() <= LONGEST_NAME ? longer : name;
   }
 
   private static String escaped(String text, Pattern special) {

@@ -14,8 +14,8 @@ import org.apache.pekko.annotation.InternalApi;
  * The result of one job of {@link Convert}, which the next one gets as a side file.
  *
  * @param row a record of the columns
- * @param folders of a model: the columns of its folders whose types it notes. Of an output: those
- *     whose types nobody has stated, so that its files must not note them
+ * @param folders of a model: the columns of its folders whose types it notes or stores. Of an
+ *     output: those whose types nobody has stated, so that its files must not note them
  */
 @InternalApi
 public record FoundColumns(Column row, Column folders) {

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.FileFacts;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.parquet.format.ConvertedType;
@@ -25,7 +26,8 @@ final class FooterFacts {
         complete.add(column.name());
       }
     }
-    return new FileFacts(footer.rows(), types, complete, footer.metadata().notes());
+    List<String> columns = footer.schema().children().stream().map(SchemaNode::name).toList();
+    return new FileFacts(footer.rows(), columns, types, complete, footer.metadata().notes());
   }
 
   private static boolean lacksNone(Footer.Group group, SchemaNode leaf) {
