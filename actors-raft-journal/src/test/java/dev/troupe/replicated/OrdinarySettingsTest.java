@@ -58,7 +58,7 @@ class OrdinarySettingsTest {
           pekko.actor.provider = local | must be remote or cluster
           pekko.persistence.snapshot-store.plugin = pekko.persistence.snapshot-store.local | on one node
           pekko.persistence.journal.plugin = troupe.journal | all nodes share the snapshots
-          pekko.actor.serialization-bindings { "dev.troupe.raft.GroupAdmin$Reply" = java } | bind an interface of your own
+          pekko.actor.serialization-bindings { "dev.troupe.kryo.KryoMessage" = java } | bind an interface of your own
           """)
   void aLineThatCannotWorkStopsTheStart(String line, String sentence) {
     try (TestGroup group = new TestGroup(dir, 1, line)) {
