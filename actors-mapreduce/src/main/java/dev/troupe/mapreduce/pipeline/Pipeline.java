@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.pipeline;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.pipeline.run.PipelineRun;
+import dev.troupe.mapreduce.pipeline.type.CopiedByFields;
 
 /**
  * A query over tables. It has a constructor without parameters, and runs wherever a {@link Chain}
@@ -13,7 +14,7 @@ import dev.troupe.mapreduce.pipeline.run.PipelineRun;
  * serialized once, when {@code define} has returned, and each task gets a copy. Static fields are
  * not.
  */
-public interface Pipeline extends Chain {
+public interface Pipeline extends Chain, CopiedByFields {
 
   /** Describes the query. No row is read yet. */
   Output define(Inputs in);

@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.pipeline.type;
 
-import dev.troupe.mapreduce.pipeline.Pipeline;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InvalidObjectException;
@@ -141,7 +140,7 @@ public final class FunctionStream extends ObjectOutputStream {
   @Override
   protected Object replaceObject(Object object) {
     observer.accept(object instanceof MethodReference reference ? reference.target() : object);
-    if (!(object instanceof Pipeline)
+    if (!(object instanceof CopiedByFields)
         || object instanceof Serializable
         || object instanceof Record // reflection cannot set the fields of these two
         || object.getClass().isHidden()) {
