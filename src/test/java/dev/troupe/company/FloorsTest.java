@@ -37,6 +37,7 @@ import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
@@ -201,6 +202,21 @@ class FloorsTest {
     noClasses().that(these).should().dependOnClassesThat(unknown).check(HOUSE);
   }
 
+  /** Packages can form a cycle although their files do not, so they have rules of their own. */
+  @Test
+  void filesFormOnlyTheCirclesThatAReleaseForces() throws IOException {
+    assertThat(Circles.among(ProjectFiles.all()))
+        .as("files that import each other; untie a new circle, and strike an untied one here")
+        .containsExactlyInAnyOrder(
+            // The interface has the factory Gfs.connect, which makes its implementation.
+            Set.of("gfs.Gfs", "gfs.client.ConnectedGfs"),
+            // GfsClient.create starts the parts, which take the nested, sealed GfsClient.Command.
+            Set.of("gfs.GfsClient", "gfs.client.Commands", "gfs.client.Dispatcher"),
+            // The constructor JobStarted(String, int, RegisteredChain.Driver) names the chain,
+            // and the registry's snapshots store a chain with its MapReduceEvent.JobAccepted.
+            Set.of("mapreduce.MapReduceEvent", "mapreduce.chain.RegisteredChain"));
+  }
+
   @Test
   void packagesOfTheGfsMasterFormNoCycle() {
     formNoCycle("dev.troupe.gfs.(master.*)");
@@ -272,7 +288,7 @@ class FloorsTest {
    */
   @Test
   void packagesOfTheAppFormNoCycle() {
-    formNoCycle("dev.troupe.app.(\\w+\\.cli|backup\\.services|ops\\.admin|\\w+).*");
+    formNoCycle("dev.troupe.app.(\\w+\\.cli\\b|backup\\.services|ops\\.admin|\\w+).*");
   }
 
   /** Released types keep the packages {@code node} and {@code ops} both above and below these. */
