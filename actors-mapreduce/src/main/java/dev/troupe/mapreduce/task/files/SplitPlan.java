@@ -139,7 +139,7 @@ public final class SplitPlan {
    * The paths of the packed ones among the largest files that share no task. Fails with an {@link
    * InvalidJobException} if the job cannot read one.
    *
-   * @param heads gives the first {@link Packing#HEAD} bytes of a file
+   * @param heads gives the first {@code PackedFormat.HEAD} bytes of a file
    */
   public CompletionStage<Set<String>> packed(Function<String, CompletionStage<byte[]>> heads) {
     return packed(heads, false);

@@ -6,10 +6,10 @@
  *
  * <p>Reading order: {@link dev.troupe.raft.kv.KvCommand} (what stands in the log), {@link
  * dev.troupe.raft.kv.KvStateMachine} (where commands arrive), {@code Commands} and {@code Queries}
- * (what they do), {@code Store} and {@code SlotTable} (where the keys are), {@code Scan} (why a
- * full scan misses nothing), {@code Transaction} and {@code Versions} (EXEC, and how it knows what
- * has changed), {@code KvSnapshot} (what a capture writes), {@link dev.troupe.raft.kv.KvSyntax}
- * (from words to commands), {@code Scripts} (EVAL).
+ * (what they do), {@code keyspace.Store} and {@code keyspace.SlotTable} (where the keys are),
+ * {@code Scan} (why a full scan misses nothing), {@code Transaction} and {@code keyspace.Versions}
+ * (EXEC, and how it knows what has changed), {@code snapshot.KvSnapshot} (what a capture writes),
+ * {@link dev.troupe.raft.kv.KvSyntax} (from words to commands), {@code scripting.Scripts} (EVAL).
  *
  * <p>All of it is a function of the log. Time is log time: the stamps of the leader, handed in; a
  * key whose deadline has come is gone on each member at the same place of the log. The order of

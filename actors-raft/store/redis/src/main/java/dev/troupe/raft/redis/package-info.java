@@ -2,7 +2,7 @@
  * The front of the replicated key-value store: the Redis protocol, versions 2 and 3.
  *
  * <p>Reading order: {@link dev.troupe.raft.redis.RedisServer} (how it is started), {@code
- * RedisConnection} (one socket), {@code RespDecoder} (bytes to commands), {@code CommandTable}
+ * RedisConnection} (one socket), {@code resp.RespDecoder} (bytes to commands), {@code CommandTable}
  * (what there is), {@code Pipeline} (the order of one connection's commands, and what a failure
  * does to those behind it), {@code Failures} (what clients are told), {@code SessionCommands}
  * (exactly once), {@code Transaction} (MULTI), {@code HubCommands} (blocking and subscribing).
