@@ -137,7 +137,7 @@ public final class Slots {
     this.self = setup.network().register(MapReduceActors.WORKER, ToWorker.class, mailbox.network());
     found.jobs().forEach(job -> jobs.put(job, 0L));
     this.outputs = context.spawn(MapOutputs.create(setup, life, found.outputs()), "outputs");
-    this.watch = starter.start(mailbox.room()::accept);
+    this.watch = starter.start(mailbox.room());
     watch.watch(jobs.keySet());
     tellAll();
   }
