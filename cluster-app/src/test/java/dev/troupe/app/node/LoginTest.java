@@ -311,6 +311,8 @@ class LoginTest {
                           ann.system()));
       assertThatThrownBy(() -> breakingAt.apply(24)).hasMessageContaining("the disk is gone");
       assertThat(breakingAt.apply(0).length()).isEqualTo(24 << 20);
+    } finally {
+      as("admin", 0, "gfs quota clear /home/ann/broken"); // another test lists her quotas
     }
   }
 
