@@ -32,6 +32,7 @@ public final class NativeLibrary {
     if (loaded) {
       return;
     }
+    requireJar();
     // Windows cannot delete a loaded library, so a test could not delete its data folder.
     Path own =
         RealDisk.isOnWindows(dataFolder)
@@ -57,6 +58,18 @@ public final class NativeLibrary {
         .incBackgroundThreadsIfNeeded(BACKGROUND_THREADS, Priority.LOW)
         .incBackgroundThreadsIfNeeded(BACKGROUND_THREADS, Priority.HIGH);
     loaded = true;
+  }
+
+  /** Without a cause, since Pekko reports a plugin's failure by the message of its root cause. */
+  private static void requireJar() {
+    try {
+      Class.forName("org.rocksdb.RocksDB", false, NativeLibrary.class.getClassLoader());
+    } catch (ClassNotFoundException excluded) {
+      throw new IllegalStateException(
+          "RocksDB is not on the class path: add org.rocksdb:rocksdbjni. Raft alone runs without it"
+              + " if troupe.raft.journal-plugin and troupe.raft.snapshot-plugin both name plugins"
+              + " that are not Troupe's");
+    }
   }
 
   private static void loadFrom(Path folder, boolean keepFolder) throws IOException {
