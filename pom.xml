@@ -30,6 +30,7 @@
     <module>actors-raft/store/lua</module>
     <module>actors-raft/store</module>
     <module>actors-raft/store/redis</module>
+    <module>packaging/raft</module>
     <module>actors-raft/sim</module>
     <module>actors-raft-journal</module>
     <module>actors-raft-journal/sim</module>
@@ -61,7 +62,6 @@
     <module>actors-vmft</module>
     <module>actors-vmft/sim</module>
     <module>cluster-app</module>
-    <module>packaging/raft</module>
     <module>packaging/bom</module>
     <module>packaging/distribution</module>
     <module>benchmarks</module>

@@ -21,6 +21,11 @@
       <groupId>dev.troupe</groupId>
       <artifactId>actors-raft-core</artifactId>
     </dependency>
+    <!-- This artifact was released with the store. The labs replicate it, and some mutants are in it. -->
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-testkit</artifactId>
@@ -49,12 +54,6 @@
       <artifactId>actors-raft-store-redis</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <!-- The labs replicate the store, and some mutants are in it. -->
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft-store-redis</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

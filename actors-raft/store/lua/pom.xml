@@ -20,6 +20,7 @@
     <dependency>
       <groupId>org.luaj</groupId>
       <artifactId>luaj-jse</artifactId>
+      <scope>provided</scope>
     </dependency>
     <!-- For the mark @InternalApi. -->
     <dependency>
@@ -34,6 +35,25 @@
 
   <build>
     <plugins>
+      <!-- LuaJ's own jar has commands without a package, for which Java refuses a whole module path.
+           So this jar carries its other classes, unchanged. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>luaj</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>luaj-jse</includeArtifactIds>
+              <includes>org/**</includes>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The hunt for mutants in actors-raft-sim runs some of these tests. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
