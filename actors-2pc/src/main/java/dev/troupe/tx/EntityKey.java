@@ -2,8 +2,7 @@ package dev.troupe.tx;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.troupe.net.Hashes;
 import java.util.HexFormat;
 
 /**
@@ -33,11 +32,6 @@ final class EntityKey {
   }
 
   private static String hash(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException everyJdkHasIt) {
-      throw new IllegalStateException(everyJdkHasIt);
-    }
+    return HexFormat.of().formatHex(Hashes.named("SHA-256").digest(text.getBytes(UTF_8)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.GuardedMaster;
 import dev.troupe.net.StashGuard;
 import java.util.List;
 import java.util.Optional;
@@ -86,16 +87,6 @@ final class SiteJournal<S extends SiteState<S>>
 
   @Override
   public SnapshotAdapter<S> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(S state) {
-        return state.snapshot();
-      }
-
-      @Override
-      public S fromJournal(Object snapshot) {
-        return empty.restore(snapshot);
-      }
-    };
+    return GuardedMaster.snapshots(state -> state.snapshot(), empty::restore);
   }
 }

@@ -7,17 +7,17 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.FileBytes;
+import dev.troupe.net.ForwardingNetwork;
 import dev.troupe.net.Network;
 import java.time.Duration;
 import java.util.function.Function;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The {@link Network} of a member. Pekko's remoting carries what goes to other members. The data
  * lane carries {@link Bulk}, and all that goes to a process which the {@link Directory} does not
  * list as a {@link ClusterNode}. Both paths end at the receivers that the lane keeps.
  */
-final class ClusterNetwork implements Network {
+final class ClusterNetwork implements ForwardingNetwork {
   private static final String PATH = "troupe.net.between-members";
 
   private final DataLane lane;
@@ -41,13 +41,8 @@ final class ClusterNetwork implements Network {
   }
 
   @Override
-  public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
-    return lane.register(actor, type, receiver);
-  }
-
-  @Override
-  public void unregister(String actor) {
-    lane.unregister(actor);
+  public Network network() {
+    return lane;
   }
 
   /**

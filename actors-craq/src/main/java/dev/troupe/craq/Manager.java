@@ -10,7 +10,6 @@ import dev.troupe.craq.CraqMessage.Recalled;
 import dev.troupe.craq.CraqMessage.Reconfigured;
 import dev.troupe.craq.CraqMessage.ToManager;
 import dev.troupe.net.GuardedMaster;
-import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -108,12 +107,7 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
       Host host,
       Predicate<String> isSuspected,
       IntSupplier expectedNodes) {
-    super(
-        context,
-        new StashGuard<>(context, Input.class),
-        NAME,
-        Duration.ofMillis(200),
-        Duration.ofSeconds(2));
+    super(context, Input.class, NAME, Duration.ofMillis(200), Duration.ofSeconds(2));
     this.context = context;
     this.timers = timers;
     this.host = host;

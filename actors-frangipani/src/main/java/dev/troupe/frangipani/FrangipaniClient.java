@@ -116,7 +116,8 @@ public final class FrangipaniClient {
   public static FrangipaniClient mount(
       ActorSystem<?> system, FrangipaniSettings settings, NodeWorld world, Hints hints) {
     String folder = settings.workstation().rescueFolder();
-    return mount(system, settings, world, hints, new RescueFolder(system, folder, LOG::warn));
+    return mount(
+        system, settings, world, hints, new RescueFolder(system, folder, LOG::warn, saved -> {}));
   }
 
   /** With another place for the changes that it cannot keep. */

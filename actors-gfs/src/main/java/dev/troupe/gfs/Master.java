@@ -109,7 +109,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
       RandomGenerator random,
       Consumer<MasterStatus> watcher) {
     return withOwnStandby(
-        new Setup(settings, network, clock, random, watcher, Peers.UPGRADED),
+        new Setup(settings, network, clock, random, watcher, Peers.UPGRADED, Runnable::run),
         Standby.create(settings, random));
   }
 
@@ -132,7 +132,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
       RandomGenerator random,
       Consumer<MasterStatus> watcher) {
     return withOwnStandby(
-        new Setup(settings, network, clock, random, watcher, Peers.UPGRADED),
+        new Setup(settings, network, clock, random, watcher, Peers.UPGRADED, Runnable::run),
         Standby.create(settings, () -> state));
   }
 
@@ -203,7 +203,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     if (turn.sendsNothing()) {
       finish(turn, status, unchanged);
     } else {
-      setup.peers().whenConfirmed(() -> finish(turn, status, unchanged));
+      setup.whenConfirmed().execute(() -> finish(turn, status, unchanged));
     }
     return Effect().none();
   }

@@ -37,22 +37,13 @@ class MasterBatchesTest {
 
   private record Calls(int count, BiFunction<Gfs, Integer, CompletionStage<?>> call) {}
 
-  private final Peers peers =
-      new Peers() {
-        @Override
-        public List<String> older() {
-          return List.of();
-        }
-
-        @Override
-        public void whenConfirmed(Runnable action) {
-          if (confirms) {
-            action.run();
-          } else {
-            unconfirmed.add(action);
-          }
-        }
-      };
+  private void whenConfirmed(Runnable action) {
+    if (confirms) {
+      action.run();
+    } else {
+      unconfirmed.add(action);
+    }
+  }
 
   private void start(String settings) {
     Config config = ConfigFactory.parseString(settings).withFallback(ConfigFactory.load());
@@ -62,7 +53,14 @@ class MasterBatchesTest {
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
           return Master.withOwnStandby(
-              new Setup(gfs, watched(network), network, world.random(), now -> {}, peers),
+              new Setup(
+                  gfs,
+                  watched(network),
+                  network,
+                  world.random(),
+                  now -> {},
+                  Peers.UPGRADED,
+                  this::whenConfirmed),
               Standby.create(gfs, world.random()));
         });
     sim.node(

@@ -88,7 +88,8 @@ public final class MasterWorld implements AutoCloseable {
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
           return Master.withOwnStandby(
-              new Setup(gfs, network, network, world.random(), now -> status = now, peers),
+              new Setup(
+                  gfs, network, network, world.random(), now -> status = now, peers, Runnable::run),
               Standby.create(gfs, world.random()));
         });
     sim.node(

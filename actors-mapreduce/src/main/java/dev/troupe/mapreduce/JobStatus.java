@@ -42,53 +42,33 @@ public record JobStatus(
   /** This status with other counters. */
   @InternalApi
   public JobStatus withCounters(SortedMap<String, Long> others) {
-    return new JobStatus(
-        job,
-        name,
-        outputFolder,
-        phase,
-        maps,
-        reduces,
-        workers,
-        failures,
-        others,
-        error,
-        acceptedMillis,
-        endedMillis);
+    return with(phase, others, error);
   }
 
   /** This status after a failure. */
   @InternalApi
   public JobStatus failed(String why) {
-    return new JobStatus(
-        job,
-        name,
-        outputFolder,
-        JobPhase.FAILED,
-        maps,
-        reduces,
-        workers,
-        failures,
-        counters,
-        why,
-        acceptedMillis,
-        endedMillis);
+    return with(JobPhase.FAILED, counters, why);
   }
 
   /** The same for a list of many: without counters, and the first line of the error. */
   @InternalApi
   public JobStatus inShort() {
+    return with(phase, new TreeMap<>(), error.lines().findFirst().orElse(""));
+  }
+
+  private JobStatus with(JobPhase newPhase, SortedMap<String, Long> newCounters, String newError) {
     return new JobStatus(
         job,
         name,
         outputFolder,
-        phase,
+        newPhase,
         maps,
         reduces,
         workers,
         failures,
-        new TreeMap<>(),
-        error.lines().findFirst().orElse(""),
+        newCounters,
+        newError,
         acceptedMillis,
         endedMillis);
   }

@@ -13,11 +13,8 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -108,15 +105,7 @@ final class RocksStore implements KeyValueStore {
   @Override
   public void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> visitor) {
     writePending();
-    try (Slice upper = new Slice(to);
-        ReadOptions read = new ReadOptions().setIterateUpperBound(upper);
-        RocksIterator at = database.newIterator(read)) {
-      at.seek(from);
-      while (at.isValid() && visitor.test(at.key(), at.value())) {
-        at.next();
-      }
-      run(at::status);
-    }
+    run(() -> RocksRows.scan(database, from, to, true, visitor));
   }
 
   /** Writes out what is in memory, and links the tables into a new folder. */

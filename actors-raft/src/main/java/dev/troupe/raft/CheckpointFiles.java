@@ -47,14 +47,7 @@ final class CheckpointFiles implements SnapshotFiles {
   }
 
   Path folder(SnapshotMeta snapshot) {
-    return dir.resolve(
-        String.format(
-            Locale.ROOT,
-            "%020d-%d-%08x%s",
-            snapshot.index(),
-            snapshot.term(),
-            snapshot.checksum(),
-            SUFFIX));
+    return dir.resolve(SnapshotFiles.name(snapshot) + SUFFIX);
   }
 
   /** The folder in which the machine works, emptied. */

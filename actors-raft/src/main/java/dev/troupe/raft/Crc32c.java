@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.net.Hashes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,9 +17,7 @@ final class Crc32c {
   private Crc32c() {}
 
   static int of(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
+    return Hashes.crc32c(bytes, 0, length);
   }
 
   static int of(Path file) throws IOException {

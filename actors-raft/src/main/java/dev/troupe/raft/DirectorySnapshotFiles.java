@@ -52,14 +52,7 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
   }
 
   private Path file(SnapshotMeta snapshot) {
-    return dir.resolve(
-        String.format(
-            Locale.ROOT,
-            "%020d-%d-%08x%s",
-            snapshot.index(),
-            snapshot.term(),
-            snapshot.checksum(),
-            SUFFIX));
+    return dir.resolve(SnapshotFiles.name(snapshot) + SUFFIX);
   }
 
   /** Also under a name without the checksum, or with the digits of another language. */

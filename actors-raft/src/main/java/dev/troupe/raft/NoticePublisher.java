@@ -19,10 +19,6 @@ final class NoticePublisher implements RaftObserver {
   /**
    * @param onStopped to be run when the member has stopped for good
    */
-  NoticePublisher(ActorSystem<?> system, String group, Runnable onStopped) {
-    this(system, group, onStopped, () -> {}, () -> {});
-  }
-
   NoticePublisher(
       ActorSystem<?> system,
       String group,

@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Locale;
 
 /**
  * Where a member keeps the state machine's snapshots: beside the journal, as they may be large. Its
@@ -64,5 +65,11 @@ interface SnapshotFiles {
   /** Where an operator finds a snapshot, or would. */
   default String where(SnapshotMeta snapshot) {
     return snapshot.index() + "-" + snapshot.term();
+  }
+
+  /** A snapshot's name in its folder, which sorts by the index. */
+  static String name(SnapshotMeta snapshot) {
+    return String.format(
+        Locale.ROOT, "%020d-%d-%08x", snapshot.index(), snapshot.term(), snapshot.checksum());
   }
 }

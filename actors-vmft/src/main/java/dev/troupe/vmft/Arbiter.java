@@ -1,7 +1,6 @@
 package dev.troupe.vmft;
 
 import dev.troupe.net.GuardedMaster;
-import dev.troupe.net.StashGuard;
 import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.Guest.Phase;
 import dev.troupe.vmft.Table.Changed;
@@ -60,12 +59,7 @@ final class Arbiter extends GuardedMaster<Arbiter.Input, Event, Table> {
       TimerScheduler<Input> timers,
       Host host,
       Predicate<String> isSuspected) {
-    super(
-        context,
-        new StashGuard<>(context, Input.class),
-        NAME,
-        Duration.ofMillis(100),
-        Duration.ofSeconds(1));
+    super(context, Input.class, NAME, Duration.ofMillis(100), Duration.ofSeconds(1));
     this.context = context;
     this.timers = timers;
     this.host = host;

@@ -1,5 +1,6 @@
 package dev.troupe.vmft;
 
+import dev.troupe.net.Hashes;
 import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Registers;
 import java.io.DataInputStream;
@@ -12,7 +13,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 
 /**
  * The format of a checkpoint: the entries of a state transfer, each after its CRC-32C and length.
@@ -60,7 +60,7 @@ final class CheckpointFile {
       if (out.size() == 0) {
         out.writeInt(MAGIC);
       }
-      out.writeInt(crc(bytes));
+      out.writeInt(Hashes.crc32c(bytes, 0, bytes.length));
       Registers.writeBytes(out, bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -70,7 +70,7 @@ final class CheckpointFile {
   private static byte[] trailer(Instant time) {
     ByteBuffer bytes =
         ByteBuffer.allocate(TRAILER_BYTES).putLong(time.toEpochMilli()).putInt(TIME_MAGIC);
-    return bytes.putInt(crc(bytes.array())).array();
+    return bytes.putInt(Hashes.crc32c(bytes.array(), 0, TRAILER_BYTES)).array();
   }
 
   /** From a file's last bytes; empty if an older release has written it. */
@@ -87,17 +87,11 @@ final class CheckpointFile {
     do {
       int crc = in.readInt();
       byte[] bytes = in.readNBytes(Math.max(0, Math.min(in.readInt(), MOST_ENTRY_BYTES)));
-      if (bytes.length == 0 || crc(bytes) != crc) {
+      if (bytes.length == 0 || Hashes.crc32c(bytes, 0, bytes.length) != crc) {
         throw new Divergence("a checksum differs");
       }
       entry = Entry.decode(bytes);
       vm.replay(entry);
     } while (!(entry instanceof Entry.Hashed));
-  }
-
-  private static int crc(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
   }
 }

@@ -2,9 +2,8 @@ package dev.troupe.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.Hashes;
 import dev.troupe.net.IpRange;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.AbstractList;
 import java.util.Base64;
 import java.util.Collection;
@@ -25,12 +24,8 @@ public final class AclRules {
   /** The identity that {@code user:password} proves. The protocol prescribes SHA-1. */
   public static Id digest(byte[] userAndPassword) {
     String user = new String(userAndPassword, UTF_8).split(":", 2)[0];
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-1").digest(userAndPassword);
-      return new Id(Id.DIGEST, user + ":" + Base64.getEncoder().encodeToString(hash));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-1", e);
-    }
+    byte[] hash = Hashes.named("SHA-1").digest(userAndPassword);
+    return new Id(Id.DIGEST, user + ":" + Base64.getEncoder().encodeToString(hash));
   }
 
   static boolean allows(List<Acl> acl, int anyOf, List<Id> ids) {

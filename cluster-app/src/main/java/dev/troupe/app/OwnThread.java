@@ -1,6 +1,6 @@
 package dev.troupe.app;
 
-import java.util.concurrent.ThreadFactory;
+import dev.troupe.net.Daemons;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -12,15 +12,6 @@ public final class OwnThread {
   private OwnThread() {}
 
   public static void execute(Runnable task) {
-    daemons("troupe-background").newThread(task).start();
-  }
-
-  /** Makes threads that do not keep the JVM alive. */
-  public static ThreadFactory daemons(String name) {
-    return task -> {
-      Thread thread = new Thread(task, name);
-      thread.setDaemon(true);
-      return thread;
-    };
+    Daemons.start("troupe-background", task);
   }
 }

@@ -63,7 +63,7 @@ public final class StoreDatabase implements Database {
   /** If it {@code spreads}, the store has further nodes, and its groups move among all. */
   @InternalApi
   public StoreDatabase(long seed, String replay, boolean spreads) {
-    world = new StoreWorld(seed, replay, spreads ? SpreadOperator.FURTHER_NODES : List.of());
+    world = new StoreWorld(seed, replay, spreads ? SpreadOperator.FURTHER_NODES : List.of(), "");
     spreading = spreads ? Optional.of(new SpreadOperator(world)) : Optional.empty();
     sim = world.sim;
     world.onAsked = this::perhapsLate;

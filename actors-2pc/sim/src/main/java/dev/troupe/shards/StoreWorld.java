@@ -87,12 +87,11 @@ final class StoreWorld extends World {
 
   private final boolean hosts;
 
-  /** With further nodes that have no vote, and a {@link GroupHost} on each node. */
-  StoreWorld(long seed, String replay, List<String> others) {
-    this(seed, replay, others, "");
-  }
-
-  /** The same, with settings that override the usual ones. */
+  /**
+   * With further nodes that have no vote, and a {@link GroupHost} on each node.
+   *
+   * @param settings override the usual ones
+   */
   StoreWorld(long seed, String replay, List<String> others, String settings) {
     super(
         seed,

@@ -17,6 +17,7 @@ import dev.troupe.aurora.session.Outcome.Done;
 import dev.troupe.aurora.session.Statement.Kind;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.Signature;
+import dev.troupe.journal.Stages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -146,7 +147,7 @@ final class ClientSession implements SqlSession, Signature.Source, WriteGuard {
     private void took(List<SqlResult> result, Throwable error) {
       long limit = forwarder.settings().read().resultBytes();
       if (error != null) {
-        all.completeExceptionally(located(unwrapped(error)));
+        all.completeExceptionally(located(Stages.cause(error)));
         return;
       }
       results.addAll(result);
@@ -340,16 +341,12 @@ final class ClientSession implements SqlSession, Signature.Source, WriteGuard {
                         if (error == null) {
                           result.complete(value);
                         } else {
-                          result.completeExceptionally(unwrapped(error));
+                          result.completeExceptionally(Stages.cause(error));
                         }
                         finished.complete(null);
                       });
             });
     return result;
-  }
-
-  private static Throwable unwrapped(Throwable error) {
-    return error instanceof CompletionException ? error.getCause() : error;
   }
 
   private <T> CompletionStage<T> attempt(Supplier<CompletionStage<T>> work) {

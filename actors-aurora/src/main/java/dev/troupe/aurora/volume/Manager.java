@@ -18,7 +18,6 @@ import dev.troupe.aurora.volume.VolumeMessage.Order;
 import dev.troupe.aurora.volume.VolumeMessage.Recalled;
 import dev.troupe.aurora.volume.VolumeMessage.ToManager;
 import dev.troupe.net.GuardedMaster;
-import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,12 +62,7 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
   private long ticksWithNodes;
 
   private Manager(ActorContext<Input> context, TimerScheduler<Input> timers, Host host) {
-    super(
-        context,
-        new StashGuard<>(context, Input.class),
-        NAME,
-        Duration.ofMillis(200),
-        Duration.ofSeconds(2));
+    super(context, Input.class, NAME, Duration.ofMillis(200), Duration.ofSeconds(2));
     this.context = context;
     this.timers = timers;
     this.host = host;

@@ -135,13 +135,7 @@ final class CraqWorld extends SimWorld {
   /** A server starts again after any exception, which would hide a bug. */
   private void onServerFailed(String node) {
     count("servers that a disk has stopped");
-    Duration since = sim.now().minusMillis(3_200); // the longest fault, a pause, and a slow sync
-    require(
-        sim.happened().stream()
-            .filter(event -> event.at().compareTo(since) > 0)
-            .anyMatch(event -> event.what().contains(" DISK " + node)),
-        "a server fails only with its disk",
-        node);
+    require(hasHadDiskFault(node), "a server fails only with its disk", node);
   }
 
   /** Of the node's present life. */

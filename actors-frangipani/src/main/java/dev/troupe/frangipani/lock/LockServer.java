@@ -70,12 +70,7 @@ public final class LockServer extends GuardedMaster<LockServer.Command, LockEven
       Hints hints,
       Executor whenConfirmed,
       Consumer<LockStatus> watcher) {
-    super(
-        context,
-        new StashGuard<>(context, Command.class),
-        NAME,
-        settings.tick(),
-        settings.tick().multipliedBy(16));
+    super(context, Command.class, NAME, settings.tick(), settings.tick().multipliedBy(16));
     this.actor = context.getSelf();
     this.timers = timers;
     this.settings = settings;

@@ -10,7 +10,6 @@ import dev.troupe.frangipani.petal.PetalMessage.TakeSnapshot;
 import dev.troupe.net.Address;
 import dev.troupe.net.GuardedMaster;
 import dev.troupe.net.Network;
-import dev.troupe.net.StashGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -64,12 +63,7 @@ public final class PetalManager extends GuardedMaster<PetalManager.Command, Peta
       IntSupplier servers,
       Predicate<String> leaves,
       Hints hints) {
-    super(
-        context,
-        new StashGuard<>(context, Command.class),
-        NAME,
-        settings.heartbeat(),
-        settings.downAfter());
+    super(context, Command.class, NAME, settings.heartbeat(), settings.downAfter());
     this.timers = timers;
     this.settings = settings;
     this.network = network;

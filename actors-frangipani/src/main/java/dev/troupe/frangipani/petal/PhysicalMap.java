@@ -11,11 +11,8 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
@@ -104,15 +101,7 @@ final class PhysicalMap implements AutoCloseable {
 
   private void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> visitor)
       throws RocksDBException {
-    try (Slice end = new Slice(to);
-        ReadOptions read = new ReadOptions().setIterateUpperBound(end);
-        RocksIterator at = database.newIterator(read)) {
-      at.seek(from);
-      while (at.isValid() && visitor.test(at.key(), at.value())) {
-        at.next();
-      }
-      at.status();
-    }
+    RocksRows.scan(database, from, to, true, visitor);
   }
 
   /** Null if there are none. */

@@ -1,7 +1,7 @@
 package dev.troupe.frangipani.petal;
 
+import dev.troupe.net.Hashes;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /**
  * A row of the physical map. A block without a slot has its bytes in a row of their own, unless
@@ -16,9 +16,7 @@ record Row(long stamp, int length, int checksum, int slot) {
   }
 
   static int checksum(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
+    return Hashes.crc32c(bytes, 0, bytes.length);
   }
 
   byte[] bytes() {

@@ -52,12 +52,10 @@ public final class RescueFolder implements Rescue {
   private final Queue<Notice> notices = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean looking = new AtomicBoolean();
 
-  /** With an empty {@code parent} it uses {@code /var/tmp}, or else the temporary folder. */
-  public RescueFolder(ActorSystem<?> system, String parent, Consumer<String> log) {
-    this(system, parent, log, saved -> {});
-  }
-
-  /** {@code onSaved} hears of each loss, on a thread that may block. */
+  /**
+   * With an empty {@code parent} it uses {@code /var/tmp}, or else the temporary folder. {@code
+   * onSaved} hears of each loss, on a thread that may block.
+   */
   public RescueFolder(
       ActorSystem<?> system, String parent, Consumer<String> log, Consumer<SavedLoss> onSaved) {
     this(

@@ -167,7 +167,8 @@ final class MasterFigures {
                         NodeClock.system(),
                         new Random(2),
                         status -> {},
-                        Peers.UPGRADED),
+                        Peers.UPGRADED,
+                        Runnable::run),
                     standby));
   }
 

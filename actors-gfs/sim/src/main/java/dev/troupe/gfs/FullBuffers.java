@@ -4,10 +4,10 @@ import dev.troupe.gfs.GfsMessage.Push;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.net.ForwardingNetwork;
 import dev.troupe.net.Network;
 import dev.troupe.testkit.sim.Counts;
 import java.util.List;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Has pushed data refused as by a chunkserver without memory for them, which a run's small chunks
@@ -26,15 +26,10 @@ final class FullBuffers {
   }
 
   Network over(Network network) {
-    return new Network() {
+    return new ForwardingNetwork() {
       @Override
-      public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
-        return network.register(actor, type, receiver);
-      }
-
-      @Override
-      public void unregister(String actor) {
-        network.unregister(actor);
+      public Network network() {
+        return network;
       }
 
       @Override

@@ -1,15 +1,16 @@
 package dev.troupe.gfs;
 
+import static dev.troupe.gfs.QuotaSimulation.USERS;
+
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.Simulation;
-import dev.troupe.testkit.sim.UsualFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -17,12 +18,12 @@ import org.apache.pekko.annotation.InternalApi;
  * bucket must be linearizable, each object be read as it was put, and all other chunks be freed.
  */
 @InternalApi
-public final class ObjectSimulation implements Simulation<CountedReport> {
+public record ObjectSimulation(String replay, Optional<Consumer<String>> trace)
+    implements Simulation<CountedReport> {
   /** Virtual time in which things go wrong. The power may fail after three seconds. */
   public static final Duration FAULTS = Duration.ofSeconds(4);
 
   private static final int SERVERS = 3;
-  private static final List<String> USERS = List.of("user1", "user2");
   private static final Duration PACE = Duration.ofMillis(40);
 
   private static final int BUCKETS = 2;
@@ -34,22 +35,14 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
       troupe.gfs.client.renew-draft = 400 ms
       """;
 
-  private final String replay;
-  private final Consumer<String> trace;
-
   /** Takes the command that replays a run, as {@link GfsSimulation} does. */
   public ObjectSimulation(String replay) {
-    this(replay, null);
-  }
-
-  private ObjectSimulation(String replay, Consumer<String> trace) {
-    this.replay = replay;
-    this.trace = trace;
+    this(replay, Optional.empty());
   }
 
   @Override
   public ObjectSimulation tracedTo(Consumer<String> listener) {
-    return new ObjectSimulation(replay, listener);
+    return new ObjectSimulation(replay, Optional.of(listener));
   }
 
   @Override
@@ -60,9 +53,7 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
   CountedReport run(long seed, Duration faulty) {
     try (GfsWorld world = new GfsWorld(seed, SERVERS, USERS, replay, SETTINGS)) {
       Sim sim = world.sim;
-      if (trace != null) {
-        sim.traceTo(trace);
-      }
+      trace.ifPresent(sim::traceTo);
       SimNode auditor = sim.node(USERS.get(0));
       Audit audit = new Audit(world, auditor);
       ObjectCalls calls = new ObjectCalls(sim);
@@ -72,7 +63,15 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
         audit.ask(user -> user.gfs().mkdirs(path));
         buckets.add(new SimBucket(sim, calls, path));
       }
-      play(sim, calls, buckets, faulty);
+      QuotaSimulation.play(
+          sim,
+          faulty,
+          PACE,
+          user -> {
+            if (calls.mayAsk(user)) {
+              buckets.get(sim.random().nextInt(BUCKETS)).ask(user);
+            }
+          });
       calls.awaitAll();
       calls.judge();
       audit.awaitReplicas();
@@ -80,30 +79,5 @@ public final class ObjectSimulation implements Simulation<CountedReport> {
       calls.judge();
       return calls.report();
     }
-  }
-
-  private static void play(Sim sim, ObjectCalls calls, List<SimBucket> buckets, Duration faulty) {
-    UsualFaults faults = UsualFaults.begin(sim);
-    List<Cancellable> events = new ArrayList<>();
-    events.add(
-        sim.events(
-            "takeovers",
-            Duration.ofMillis(1_300),
-            () -> sim.node(GfsWorld.MASTER).tell(SimMasters.Command.TAKE_OVER)));
-    for (String user : USERS) {
-      events.add(
-          sim.events(
-              user,
-              PACE,
-              () -> {
-                if (calls.mayAsk(sim.node(user))) {
-                  buckets.get(sim.random().nextInt(BUCKETS)).ask(sim.node(user));
-                }
-              }));
-    }
-    sim.runFor(faulty);
-    faults.stop();
-    events.forEach(Cancellable::cancel);
-    sim.runFor(PACE); // Calls that were due already begin before the audit.
   }
 }

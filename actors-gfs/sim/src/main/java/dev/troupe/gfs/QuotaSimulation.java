@@ -2,11 +2,13 @@ package dev.troupe.gfs;
 
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.Simulation;
 import dev.troupe.testkit.sim.UsualFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.annotation.InternalApi;
@@ -17,12 +19,13 @@ import org.apache.pekko.annotation.InternalApi;
  * jobs do. Even seeds pack small files. {@link QuotaAudit} has what must hold.
  */
 @InternalApi
-public final class QuotaSimulation implements Simulation<CountedReport> {
+public record QuotaSimulation(String replay, Optional<Consumer<String>> trace)
+    implements Simulation<CountedReport> {
   /** Virtual time in which things go wrong. The power may fail after three seconds. */
   public static final Duration FAULTS = Duration.ofSeconds(4);
 
   private static final int SERVERS = 3;
-  private static final List<String> USERS = List.of("user1", "user2");
+  static final List<String> USERS = List.of("user1", "user2");
   private static final Duration PACE = Duration.ofMillis(25);
 
   /** A short run has checkpoints, and only a quota makes a deletion final. */
@@ -32,22 +35,14 @@ public final class QuotaSimulation implements Simulation<CountedReport> {
       troupe.gfs.client.renew-draft = 400 ms
       """;
 
-  private final String replay;
-  private final Consumer<String> trace;
-
   /** Takes the command that replays a run, as {@link GfsSimulation} does. */
   public QuotaSimulation(String replay) {
-    this(replay, null);
-  }
-
-  private QuotaSimulation(String replay, Consumer<String> trace) {
-    this.replay = replay;
-    this.trace = trace;
+    this(replay, Optional.empty());
   }
 
   @Override
   public QuotaSimulation tracedTo(Consumer<String> listener) {
-    return new QuotaSimulation(replay, listener);
+    return new QuotaSimulation(replay, Optional.of(listener));
   }
 
   @Override
@@ -55,13 +50,11 @@ public final class QuotaSimulation implements Simulation<CountedReport> {
     String settings = SETTINGS + (seed % 2 == 0 ? SimPackers.SETTINGS : "");
     try (GfsWorld world = new GfsWorld(seed, SERVERS, USERS, replay, settings)) {
       Sim sim = world.sim;
-      if (trace != null) {
-        sim.traceTo(trace);
-      }
+      trace.ifPresent(sim::traceTo);
       QuotaAudit audit = new QuotaAudit(sim, new Audit(world, sim.node(USERS.get(0))));
       QuotaCalls calls = new QuotaCalls(sim, audit);
       audit.setQuotas();
-      play(sim, calls);
+      play(sim, FAULTS, PACE, calls::ask);
       calls.awaitAll();
       audit.recount();
       audit.emptyAndFillAgain();
@@ -69,7 +62,8 @@ public final class QuotaSimulation implements Simulation<CountedReport> {
     }
   }
 
-  private static void play(Sim sim, QuotaCalls calls) {
+  /** Lets each user ask at the pace, through the usual faults and takeovers of the master. */
+  static void play(Sim sim, Duration faulty, Duration pace, Consumer<SimNode> ask) {
     UsualFaults faults = UsualFaults.begin(sim);
     List<Cancellable> events = new ArrayList<>();
     events.add(
@@ -77,10 +71,10 @@ public final class QuotaSimulation implements Simulation<CountedReport> {
             "takeovers",
             Duration.ofMillis(1_300),
             () -> sim.node(GfsWorld.MASTER).tell(SimMasters.Command.TAKE_OVER)));
-    USERS.forEach(user -> events.add(sim.events(user, PACE, () -> calls.ask(sim.node(user)))));
-    sim.runFor(FAULTS);
+    USERS.forEach(user -> events.add(sim.events(user, pace, () -> ask.accept(sim.node(user)))));
+    sim.runFor(faulty);
     faults.stop();
     events.forEach(Cancellable::cancel);
-    sim.runFor(PACE); // Calls that were due already begin before the audit.
+    sim.runFor(pace); // Calls that were due already begin before the audit.
   }
 }

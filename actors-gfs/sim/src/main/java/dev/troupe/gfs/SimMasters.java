@@ -51,7 +51,9 @@ final class SimMasters {
     return Behaviors.setup(
         context -> {
           GfsSettings settings = GfsSettings.of(context.getSystem().settings().config());
-          Setup setup = new Setup(settings, network, clock, random, status -> {}, Peers.UPGRADED);
+          Setup setup =
+              new Setup(
+                  settings, network, clock, random, status -> {}, Peers.UPGRADED, Runnable::run);
           return new SimMasters(context, setup, disk, seed).running();
         });
   }

@@ -141,32 +141,22 @@ public record FileRow(
   }
 
   public FileRow sized(long newLength, int newChunks, long newFirstChunk) {
-    return new FileRow(
-        id,
-        kind,
-        chunkSize,
-        replication,
-        origin,
-        attributes,
-        folder,
-        name,
-        modifiedMillis,
-        deletedMillis,
-        newLength,
-        newChunks,
-        newFirstChunk,
-        packId,
-        packOffset);
+    return stored(newLength, newChunks, newFirstChunk, packId, packOffset);
   }
 
   public FileRow described(
       int newReplication, FileAttributes newAttributes, long newModifiedMillis) {
+    return described(newReplication, origin, newAttributes, newModifiedMillis);
+  }
+
+  private FileRow described(
+      int newReplication, long newOrigin, FileAttributes newAttributes, long newModifiedMillis) {
     return new FileRow(
         id,
         kind,
         chunkSize,
         newReplication,
-        origin,
+        newOrigin,
         newAttributes,
         folder,
         name,
@@ -180,22 +170,7 @@ public record FileRow(
   }
 
   public FileRow from(long newOrigin) {
-    return new FileRow(
-        id,
-        kind,
-        chunkSize,
-        replication,
-        newOrigin,
-        attributes,
-        folder,
-        name,
-        modifiedMillis,
-        deletedMillis,
-        length,
-        chunks,
-        firstChunk,
-        packId,
-        packOffset);
+    return described(replication, newOrigin, attributes, modifiedMillis);
   }
 
   public FileRow modified(long millis) {
@@ -222,6 +197,11 @@ public record FileRow(
 
   /** Places the bytes in a pack, or with 0 in none. Only a pack itself keeps its chunks. */
   public FileRow inPack(long newPackId, int newOffset) {
+    return stored(length, newPackId == id ? chunks : 0, firstChunk, newPackId, newOffset);
+  }
+
+  private FileRow stored(
+      long newLength, int newChunks, long newFirstChunk, long newPackId, int newOffset) {
     return new FileRow(
         id,
         kind,
@@ -233,9 +213,9 @@ public record FileRow(
         name,
         modifiedMillis,
         deletedMillis,
-        length,
-        newPackId == id ? chunks : 0,
-        firstChunk,
+        newLength,
+        newChunks,
+        newFirstChunk,
         newPackId,
         newOffset);
   }

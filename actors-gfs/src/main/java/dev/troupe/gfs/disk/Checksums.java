@@ -1,7 +1,7 @@
 package dev.troupe.gfs.disk;
 
 import dev.troupe.gfs.GfsLimits;
-import java.util.zip.CRC32C;
+import dev.troupe.net.Hashes;
 
 /** CRC-32C, and how two of them become that of both parts together without reading the bytes. */
 public final class Checksums {
@@ -17,9 +17,7 @@ public final class Checksums {
 
   /** The checksum of a part of an array. */
   public static int of(byte[] bytes, int from, int count) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, from, count);
-    return (int) crc.getValue();
+    return Hashes.crc32c(bytes, from, count);
   }
 
   /** The checksum of each block of {@link GfsLimits#BLOCK}, counted from the first byte. */

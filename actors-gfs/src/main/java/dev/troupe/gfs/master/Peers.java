@@ -51,12 +51,4 @@ public interface Peers {
   default List<String> expected() {
     return List.of();
   }
-
-  /**
-   * Runs the action, on any thread, if no later master had begun at this call. Otherwise this
-   * master is stopped.
-   */
-  default void whenConfirmed(Runnable action) {
-    action.run();
-  }
 }

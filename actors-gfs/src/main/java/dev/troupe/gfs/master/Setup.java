@@ -4,11 +4,17 @@ import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.MasterStatus;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.annotation.InternalApi;
 
-/** What a master is given, in each of its lives. */
+/**
+ * What a master is given, in each of its lives.
+ *
+ * @param whenConfirmed runs an action, on any thread, if no later master had begun at the call.
+ *     Otherwise this master is stopped
+ */
 @InternalApi
 public record Setup(
     GfsSettings settings,
@@ -16,4 +22,5 @@ public record Setup(
     NodeClock clock,
     RandomGenerator random,
     Consumer<MasterStatus> watcher,
-    Peers peers) {}
+    Peers peers,
+    Executor whenConfirmed) {}

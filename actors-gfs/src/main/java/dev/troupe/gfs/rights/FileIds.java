@@ -3,9 +3,8 @@ package dev.troupe.gfs.rights;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.gfs.FileStatus;
+import dev.troupe.net.Hashes;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.apache.pekko.annotation.InternalApi;
@@ -55,11 +54,6 @@ public interface FileIds {
   }
 
   private static long hash(String text) {
-    try {
-      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)))
-          .getLong();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return ByteBuffer.wrap(Hashes.named("SHA-256").digest(text.getBytes(UTF_8))).getLong();
   }
 }

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.InProcessRunner;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.sim.HoldingNetwork;
@@ -24,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,13 +119,7 @@ final class MapReduceWorld implements AutoCloseable {
 
   /**
    * @param disks where the workers' disks are; emptied with this
-   */
-  MapReduceWorld(long seed, int workers, List<String> owners, Path disks, String replay) {
-    this(seed, workers, owners, disks, replay, SHORT_TIMES);
-  }
-
-  /**
-   * @param settings of all nodes, in place of the short times
+   * @param settings of all nodes, such as {@link #SHORT_TIMES}
    */
   MapReduceWorld(
       long seed, int workers, List<String> owners, Path disks, String replay, String settings) {
@@ -353,13 +347,8 @@ final class MapReduceWorld implements AutoCloseable {
   }
 
   static void delete(Path folder) {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    try {
+      Folders.delete(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -10,15 +10,15 @@ import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.net.Address;
+import dev.troupe.net.ForwardingNetwork;
 import dev.troupe.net.Network;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The network of a worker that is to look like one of an earlier release: its reports say no more.
  *
  * @param format 0 for fd3f04f6, or {@link JobFormat#CURRENT} for 60466c04
  */
-record OldWorker(Network network, int format) implements Network {
+record OldWorker(Network network, int format) implements ForwardingNetwork {
 
   /** Whether fd3f04f6 could read the message, and would do the right thing. */
   static boolean understands(KryoMessage message) {
@@ -31,16 +31,6 @@ record OldWorker(Network network, int format) implements Network {
     return !(message instanceof OutputsAt
         || message instanceof FetchOutputs
         || message instanceof OutputBatch);
-  }
-
-  @Override
-  public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
-    return network.register(actor, type, receiver);
-  }
-
-  @Override
-  public void unregister(String actor) {
-    network.unregister(actor);
   }
 
   @Override

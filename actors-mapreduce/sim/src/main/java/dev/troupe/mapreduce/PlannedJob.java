@@ -22,13 +22,6 @@ record PlannedJob(String id, JobKind kind, JobSpec spec, Sequential expected) {
    * Draws a job, writes its input, and runs it in one thread.
    *
    * @param scratch a folder of its own
-   */
-  static PlannedJob draw(
-      String id, JobKind kind, FileStore store, Path scratch, RandomGenerator random) {
-    return draw(id, kind, 1, store, scratch, random);
-  }
-
-  /**
    * @param scale how many times as much input, and as many reduce tasks, it may have
    */
   static PlannedJob draw(

@@ -29,12 +29,13 @@ class JobInSimulationTest {
   @MethodSource("seeds")
   void runsEachTaskOnceWhenAllIsWell(long seed) {
     Path disks = folder.resolve("disks");
-    try (MapReduceWorld world = new MapReduceWorld(seed, 3, List.of("owner"), disks, REPLAY)) {
+    try (MapReduceWorld world =
+        new MapReduceWorld(seed, 3, List.of("owner"), disks, REPLAY, MapReduceWorld.SHORT_TIMES)) {
       JobJudge judge = new JobJudge(world.store, world.sim);
       Owners owners = new Owners(world.sim, judge);
       PlannedJob job =
           PlannedJob.draw(
-              "job", JobKind.PLACES, world.store, world.scratch("job"), world.sim.random());
+              "job", JobKind.PLACES, 1, world.store, world.scratch("job"), world.sim.random());
       judge.expect(job);
       owners.want(job, world.sim.node("owner"));
       world.sim.every(Duration.ofMillis(100), owners::look);

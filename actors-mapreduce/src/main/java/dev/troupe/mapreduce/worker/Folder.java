@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.child.Folders;
+import dev.troupe.net.Hashes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /**
  * A worker's files. Each job has a folder with its running attempts and with the output of the map
@@ -95,13 +95,7 @@ final class Folder {
     ByteBuffer bytes = ByteBuffer.allocate(2 * Integer.BYTES + lengths.size() * Long.BYTES);
     bytes.putInt(lengths.size());
     lengths.forEach(bytes::putLong);
-    return bytes.putInt(sum(bytes.array(), bytes.position())).array();
-  }
-
-  private static int sum(byte[] bytes, int length) {
-    CRC32C sum = new CRC32C();
-    sum.update(bytes, 0, length);
-    return (int) sum.getValue();
+    return bytes.putInt(Hashes.crc32c(bytes.array(), 0, bytes.position())).array();
   }
 
   /** The file with a map task's output. Does not block. */
@@ -134,7 +128,7 @@ final class Folder {
     boolean sound =
         bytes.limit() == end // as fd3f04f6 wrote it
             || (bytes.limit() == end + Integer.BYTES
-                && bytes.getInt((int) end) == sum(bytes.array(), (int) end));
+                && bytes.getInt((int) end) == Hashes.crc32c(bytes.array(), 0, (int) end));
     if (partition < 0 || partition >= partitions || !sound) {
       throw new IOException("the output of " + attempt + " has no partition " + partition);
     }

@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.worker.Folder.Partition;
 import dev.troupe.net.Address;
+import dev.troupe.net.Hashes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.zip.CRC32C;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -105,9 +105,7 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
   }
 
   static int sum(byte[] bytes) {
-    CRC32C sum = new CRC32C();
-    sum.update(bytes);
-    return (int) sum.getValue();
+    return Hashes.crc32c(bytes, 0, bytes.length);
   }
 
   @Override

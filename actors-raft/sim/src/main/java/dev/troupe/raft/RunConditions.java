@@ -4,7 +4,7 @@ import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.Nemesis;
 import dev.troupe.testkit.sim.NemesisPlan;
 import dev.troupe.testkit.sim.Sim;
-import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.testkit.sim.UsualFaults;
 import java.time.Duration;
 import org.apache.pekko.actor.Cancellable;
 
@@ -56,23 +56,11 @@ final class RunConditions {
     Cancellable disks =
         sim.events("disks", Duration.ofMillis(2_500), new DiskLoss(world)::mayBegin);
     Nemesis nemesis = sim.nemesis(FAULTS);
-    Cancellable power = sim.events("power", Duration.ofSeconds(2), () -> mayFail(sim));
+    Cancellable power =
+        sim.events("power", Duration.ofSeconds(2), () -> UsualFaults.mayFail(sim, false));
     sim.runFor(time);
     power.cancel();
     disks.cancel();
     nemesis.stop();
-  }
-
-  /** The power of all nodes at once; each comes back by itself. */
-  private static void mayFail(Sim sim) {
-    if (sim.random().nextInt(5) > 0) {
-      sim.trace("the power stays");
-      return;
-    }
-    for (SimNode node : sim.nodes()) {
-      node.crash();
-      long back = sim.random().nextLong(50, 1_000);
-      sim.schedule(Duration.ofMillis(back), node::restart);
-    }
   }
 }

@@ -89,7 +89,8 @@ public final class SimulatedMember {
             new SimSnapshots(world.files(), prefix),
             spec.stateMachine(),
             client,
-            new WatchedMember(new NoticePublisher(system, spec.group(), () -> {}), watcher));
+            new WatchedMember(
+                new NoticePublisher(system, spec.group(), () -> {}, () -> {}, () -> {}), watcher));
     ActorRef<RaftNode.Command> member =
         system.systemActorOf(Raft.supervised(setup, settings), prefix + "member", Props.empty());
     world.network().register(prefix + "member", member);

@@ -2,9 +2,9 @@ package dev.troupe.zookeeper.port;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.troupe.net.Hashes;
 import dev.troupe.net.users.Verifier;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -69,11 +69,7 @@ final class DigestResponse {
   }
 
   private static String md5(String... parts) {
-    try {
-      return HEX.formatHex(MessageDigest.getInstance("MD5").digest(bytes(String.join(":", parts))));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has MD5", e);
-    }
+    return HEX.formatHex(Hashes.named("MD5").digest(bytes(String.join(":", parts))));
   }
 
   private static byte[] bytes(String text) {

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ./troupe bench aurora}. */
@@ -18,7 +19,6 @@ import picocli.CommandLine.Option;
     })
 final class AuroraCommand extends ReportingCommand {
   static final String NAME = "aurora";
-
 
   @Option(
       names = "--only",
@@ -41,26 +41,7 @@ final class AuroraCommand extends ReportingCommand {
       description = "Branches, each with 100,000 accounts (default: ${DEFAULT-VALUE}).")
   private int scale;
 
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "Runs of each system (default: ${DEFAULT-VALUE}).")
-  private int runs;
-
-  @Option(
-      names = "--seconds",
-      paramLabel = "N",
-      defaultValue = "4",
-      description = "Length of each measurement (default: ${DEFAULT-VALUE}).")
-  private int seconds;
-
-  @Option(
-      names = "--warm-up",
-      paramLabel = "SECONDS",
-      defaultValue = "60",
-      description = "Warm-up time for the JIT compilers (default: ${DEFAULT-VALUE}).")
-  private int warmUp;
+  @Mixin TurnOptions turns = new TurnOptions(4, 60);
 
   @Option(
       names = "--mebibytes",
@@ -74,9 +55,7 @@ final class AuroraCommand extends ReportingCommand {
   public Integer call() throws Exception {
     reporting.within("--clients", clients, 1, 256);
     reporting.within("--scale", scale, 1, 20);
-    reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
-    reporting.within("--seconds", seconds, 1, 600);
-    reporting.within("--warm-up", warmUp, 0, 600);
+    turns.check(reporting, 0);
     reporting.within("--mebibytes", mebibytes, 8, 65_536);
     Plan plan =
         new Plan(
@@ -84,9 +63,9 @@ final class AuroraCommand extends ReportingCommand {
             reporting.data(NAME),
             clients,
             scale,
-            runs,
-            seconds,
-            warmUp,
+            turns.runs,
+            turns.seconds,
+            turns.warmUp,
             mebibytes,
             reporting::progress);
     reporting.begin();
@@ -95,19 +74,7 @@ final class AuroraCommand extends ReportingCommand {
     reporting.end(
         NAME,
         all.table(),
-        Map.of(
-            "clients",
-            clients,
-            "scale",
-            scale,
-            "runs",
-            runs,
-            "seconds",
-            seconds,
-            "warmUp",
-            warmUp,
-            "mebibytes",
-            mebibytes),
+        turns.with(Map.of("clients", clients, "scale", scale, "mebibytes", mebibytes)),
         Map.of(
             "works", all.stints().summary(AuroraBench.SYSTEMS), "figures", all.figures().values()),
         all.stints().samples());

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ./troupe bench craq}. */
@@ -16,7 +17,6 @@ import picocli.CommandLine.Option;
     })
 final class CraqCommand extends ReportingCommand {
   static final String NAME = "craq";
-
 
   @Option(
       names = "--clients",
@@ -32,34 +32,13 @@ final class CraqCommand extends ReportingCommand {
       description = "Requests that a client sends at once (default: ${DEFAULT-VALUE}).")
   private int pipeline;
 
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "Runs of each system (default: ${DEFAULT-VALUE}).")
-  private int runs;
-
-  @Option(
-      names = "--seconds",
-      paramLabel = "N",
-      defaultValue = "4",
-      description = "Length of each measurement (default: ${DEFAULT-VALUE}).")
-  private int seconds;
-
-  @Option(
-      names = "--warm-up",
-      paramLabel = "SECONDS",
-      defaultValue = "90",
-      description = "Warm-up time for the JIT compilers (default: ${DEFAULT-VALUE}).")
-  private int warmUp;
+  @Mixin TurnOptions turns = new TurnOptions(4, 90);
 
   @Override
   public Integer call() throws Exception {
     reporting.within("--clients", clients, 1, 256);
     reporting.within("--pipeline", pipeline, 1, CraqBench.MAX_PIPELINE);
-    reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
-    reporting.within("--seconds", seconds, 1, 600);
-    reporting.within("--warm-up", warmUp, 0, 600);
+    turns.check(reporting, 0);
     Path launcher = Launcher.path(spec);
     reporting.begin();
     CraqBench.Figures all =
@@ -68,9 +47,9 @@ final class CraqCommand extends ReportingCommand {
                 reporting.data(NAME),
                 clients,
                 pipeline,
-                runs,
-                Duration.ofSeconds(seconds),
-                Duration.ofSeconds(warmUp),
+                turns.runs,
+                Duration.ofSeconds(turns.seconds),
+                Duration.ofSeconds(turns.warmUp),
                 reporting::progress)
             .run();
     reporting.end(
@@ -78,17 +57,7 @@ final class CraqCommand extends ReportingCommand {
         all.stints().table(CraqBench.WORKS, CraqBench.SYSTEMS)
             + "\npause after a kill, in ms: "
             + all.pauseMillis(),
-        Map.of(
-            "clients",
-            clients,
-            "pipeline",
-            pipeline,
-            "runs",
-            runs,
-            "seconds",
-            seconds,
-            "warmUp",
-            warmUp),
+        turns.with(Map.of("clients", clients, "pipeline", pipeline)),
         Map.of("works", all.stints().summary(CraqBench.SYSTEMS), "pauseMillis", all.pauseMillis()),
         all.stints().samples());
     return 0;

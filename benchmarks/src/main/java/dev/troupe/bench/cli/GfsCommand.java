@@ -8,14 +8,12 @@ import dev.troupe.bench.gfs.Hdfs;
 import dev.troupe.bench.gfs.PlainDisk;
 import dev.troupe.bench.gfs.TroupeGfs;
 import dev.troupe.bench.profile.Profiler;
-import dev.troupe.bench.result.Measured;
 import dev.troupe.bench.s3.S3Bench;
 import dev.troupe.bench.s3.S3System;
 import dev.troupe.bench.work.Stints;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +42,6 @@ final class GfsCommand extends ReportingCommand {
   private static final int MOST_APPENDING = 10_000;
   private static final String SYSTEMS = "troupe,hdfs,plain";
   private static final String ALL_SYSTEMS = SYSTEMS + "," + TroupeGfs.PINNED;
-
 
   @Mixin private Profiling profiling;
   @Mixin private RoundTripOption roundTrip;
@@ -166,11 +163,7 @@ final class GfsCommand extends ReportingCommand {
     }
     Profiler profiler = profiling.profiler(NAME, reporting);
     reporting.begin(roundTrip);
-    Map<String, String> versions = new LinkedHashMap<>();
-    for (Measured system : s3 ? stores : measured) {
-      reporting.progress(system.name() + " " + system.version() + ": " + system.setup());
-      versions.put(system.name(), system.version());
-    }
+    Map<String, String> versions = reporting.introduce(s3 ? stores : measured);
     Stints stints =
         s3
             ? new S3Bench(plan, profiler, reporting::progress).run(stores)

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Many groups on the same nodes, beside one. */
@@ -32,7 +33,6 @@ final class GroupsCommand extends ReportingCommand {
   static final String NAME = "groups";
 
   private static final int MAX_HEAP = 1 << 20;
-
 
   @Option(
       names = "--groups",
@@ -50,12 +50,7 @@ final class GroupsCommand extends ReportingCommand {
           "Writes under way at a time, over all groups, one point each (default: ${DEFAULT-VALUE}).")
   private List<Integer> outstanding;
 
-  @Option(
-      names = "--seconds",
-      paramLabel = "N",
-      defaultValue = "10",
-      description = "How long each point is measured in each run (default: ${DEFAULT-VALUE}).")
-  private int seconds;
+  @Mixin private PointOptions points;
 
   @Option(
       names = "--warm-up",
@@ -74,13 +69,6 @@ final class GroupsCommand extends ReportingCommand {
   private int quiet;
 
   @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "5",
-      description = "Runs, each with servers started anew (default: ${DEFAULT-VALUE}).")
-  private int runs;
-
-  @Option(
       names = "--heap",
       paramLabel = "MIB",
       defaultValue = "2048",
@@ -95,7 +83,6 @@ final class GroupsCommand extends ReportingCommand {
           "Heartbeats and election timeouts: many, as recommended for hundreds of groups, or "
               + "delivered (default: ${DEFAULT-VALUE}).")
   private Timing timing;
-
 
   @Override
   public Integer call() throws Exception {
@@ -123,7 +110,7 @@ final class GroupsCommand extends ReportingCommand {
   }
 
   private GroupsPlan plan() {
-    Bounds.check(spec, seconds, warmUp, runs);
+    Bounds.check(spec, points.seconds, warmUp, points.runs);
     Bounds.within(spec, "--quiet", quiet, 1, Bounds.MAX_SECONDS);
     Bounds.within(spec, "--groups", groups, 2, Groups.MAX);
     outstanding.forEach(n -> Bounds.within(spec, "--outstanding", n, 1, Load.MAX_OUTSTANDING));
@@ -131,9 +118,9 @@ final class GroupsCommand extends ReportingCommand {
     return new GroupsPlan(
         groups,
         outstanding,
-        runs,
+        points.runs,
         Duration.ofSeconds(warmUp),
-        Duration.ofSeconds(seconds),
+        Duration.ofSeconds(points.seconds),
         Duration.ofSeconds(quiet),
         (long) heap << 20,
         timing,

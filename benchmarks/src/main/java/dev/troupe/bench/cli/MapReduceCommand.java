@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,6 @@ final class MapReduceCommand extends ReportingCommand {
   private static final int MEGABYTE = 1_000_000;
   private static final int MOST_MEGABYTES = 10_000;
   private static final int MOST_NODES = 9;
-
 
   @Mixin private Profiling profiling;
   @Mixin private RoundTripOption roundTrip;
@@ -127,11 +125,7 @@ final class MapReduceCommand extends ReportingCommand {
     List<JobSystem> measured = prepare(plan);
     Profiler profiler = profiling.profiler(NAME, reporting);
     reporting.begin(roundTrip);
-    Map<String, String> versions = new LinkedHashMap<>();
-    for (JobSystem system : measured) {
-      reporting.progress(system.name() + " " + system.version() + ": " + system.setup());
-      versions.put(system.name(), system.version());
-    }
+    Map<String, String> versions = reporting.introduce(measured);
     JobTimes times = new MapReduceBench(plan, measured, profiler, reporting::progress).run();
     Map<String, Object> figures = plan.figures();
     figures.put("systems", versions);
@@ -166,7 +160,7 @@ final class MapReduceCommand extends ReportingCommand {
         if (systems.contains(TroupeJobs.NAME)) {
           measured.add(troupe);
         }
-        TroupeJobs handWritten = troupe.handWritten();
+        TroupeJobs handWritten = troupe.withHandWritten();
         if (systems.contains(TroupeJobs.HAND_WRITTEN)
             && works.stream().anyMatch(handWritten::does)) {
           measured.add(handWritten);

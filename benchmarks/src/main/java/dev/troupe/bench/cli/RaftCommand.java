@@ -37,7 +37,6 @@ final class RaftCommand extends ReportingCommand {
 
   private static final int COMMAND_BYTES = 256;
 
-
   @Mixin private Transports transports;
 
   @Option(
@@ -66,12 +65,7 @@ final class RaftCommand extends ReportingCommand {
       description = "Requests under way at a time, one point each (default: ${DEFAULT-VALUE}).")
   private List<Integer> outstanding;
 
-  @Option(
-      names = "--seconds",
-      paramLabel = "N",
-      defaultValue = "10",
-      description = "How long each point is measured in each run (default: ${DEFAULT-VALUE}).")
-  private int seconds;
+  @Mixin private PointOptions points;
 
   @Option(
       names = "--warm-up",
@@ -80,16 +74,8 @@ final class RaftCommand extends ReportingCommand {
       description = "Warm-up time of each run, shared by all points (default: ${DEFAULT-VALUE}).")
   private int warmUp;
 
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "5",
-      description = "Runs, each with servers started anew (default: ${DEFAULT-VALUE}).")
-  private int runs;
-
   @Option(names = "--reads", description = "Measure linearizable reads too.")
   private boolean reads;
-
 
   @Override
   public Integer call() throws Exception {
@@ -100,7 +86,7 @@ final class RaftCommand extends ReportingCommand {
       System.setOut(System.err); // what the systems' libraries print is not for the table
     }
     Machine machine = reporting.machine();
-    plan.peers().forEach(each -> err.println(describe(each)));
+    reporting.introduce(plan.peers());
     Samples samples = new RaftBench(plan, err::println).run();
     out.println(new Table(samples, plan.peers(), "outstanding").of(plan.loads()));
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -114,19 +100,15 @@ final class RaftCommand extends ReportingCommand {
     return 0;
   }
 
-  private static String describe(Peer peer) {
-    return peer.name() + " " + peer.version() + ": " + peer.setup();
-  }
-
   private Plan plan() {
-    Bounds.check(spec, seconds, warmUp, runs);
+    Bounds.check(spec, points.seconds, warmUp, points.runs);
     return new Plan(
         layout,
         peers(),
         loads(),
-        runs,
+        points.runs,
         Duration.ofSeconds(warmUp),
-        Duration.ofSeconds(seconds),
+        Duration.ofSeconds(points.seconds),
         COMMAND_BYTES,
         reporting.data());
   }
@@ -149,7 +131,9 @@ final class RaftCommand extends ReportingCommand {
             .findFirst()
             .orElseThrow(() -> mistake("--peer is not one of " + PeerNames.all() + ": " + peer));
     return tls
-        ? plain.withTls().orElseThrow(() -> mistake("--tls on: the adapter of " + peer + " has no TLS"))
+        ? plain
+            .withTls()
+            .orElseThrow(() -> mistake("--tls on: the adapter of " + peer + " has no TLS"))
         : plain;
   }
 
@@ -162,5 +146,4 @@ final class RaftCommand extends ReportingCommand {
       throw mistake("--" + e.getMessage());
     }
   }
-
 }

@@ -39,16 +39,9 @@ final class RedisCommand extends ReportingCommand {
 
   static final String NAME = "redis";
 
-
   @Mixin private Transports transports;
 
-  @Option(
-      names = "--seconds",
-      paramLabel = "N",
-      defaultValue = "10",
-      description =
-          "How long each point is measured in each run, about (default: ${DEFAULT-VALUE}).")
-  private int seconds;
+  @Mixin private PointOptions points;
 
   @Option(
       names = "--warm-up",
@@ -57,13 +50,6 @@ final class RedisCommand extends ReportingCommand {
       description =
           "Troupe's warm-up time in each run, shared by all points (default: ${DEFAULT-VALUE}).")
   private int warmUp;
-
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "5",
-      description = "Runs, each with servers started anew (default: ${DEFAULT-VALUE}).")
-  private int runs;
 
   @Option(
       names = "--loads",
@@ -84,10 +70,9 @@ final class RedisCommand extends ReportingCommand {
       description = "File for the samples (default: redis-TIME.json in --folder).")
   private Path json;
 
-
   @Override
   public Integer call() throws Exception {
-    Bounds.check(spec, seconds, warmUp, runs);
+    Bounds.check(spec, points.seconds, warmUp, points.runs);
     try {
       RedisBenchmark tool = RedisBenchmark.installed();
       return measure(plan(RedisStore.installed()), tool);
@@ -113,9 +98,9 @@ final class RedisCommand extends ReportingCommand {
     return new RedisPlan(
         stores,
         operations,
-        runs,
+        points.runs,
         Duration.ofSeconds(warmUp),
-        Duration.ofSeconds(seconds),
+        Duration.ofSeconds(points.seconds),
         reporting.data());
   }
 
@@ -124,8 +109,7 @@ final class RedisCommand extends ReportingCommand {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     Machine machine = reporting.machine();
-    plan.stores()
-        .forEach(each -> err.println(each.name() + " " + each.version() + ": " + each.setup()));
+    reporting.introduce(plan.stores());
     Samples samples = new RedisBench(plan, tool, err::println).run();
     out.println(new Table(samples, plan.stores(), "load").of(plan.loads()));
     Shares.of(samples, plan.stores(), plan.loads()).ifPresent(table -> out.println("\n" + table));

@@ -3,6 +3,7 @@ package dev.troupe.bench.cli;
 import dev.troupe.bench.drive.DiskProbe;
 import dev.troupe.bench.result.Figures;
 import dev.troupe.bench.result.Machine;
+import dev.troupe.bench.result.Measured;
 import dev.troupe.bench.result.Report;
 import dev.troupe.bench.result.Transport;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
@@ -84,6 +86,16 @@ final class Reporting {
     machine = Machine.here(DiskProbe.medianSync(folder));
     progress(machine.describe());
     return machine;
+  }
+
+  /** Says how each system is set up, and returns their versions by name. */
+  Map<String, String> introduce(List<? extends Measured> systems) {
+    Map<String, String> versions = new LinkedHashMap<>();
+    for (Measured system : systems) {
+      progress(system.name() + " " + system.version() + ": " + system.setup());
+      versions.put(system.name(), system.version());
+    }
+    return versions;
   }
 
   /** A line on standard error. */

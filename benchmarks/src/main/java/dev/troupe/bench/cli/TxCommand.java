@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ./troupe bench tx}. */
@@ -33,7 +34,6 @@ final class TxCommand extends ReportingCommand {
     XA
   }
 
-
   @Option(
       names = "--clients",
       paramLabel = "N",
@@ -41,26 +41,7 @@ final class TxCommand extends ReportingCommand {
       description = "Concurrent clients (default: ${DEFAULT-VALUE}).")
   private int clients;
 
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "Runs of each system (default: ${DEFAULT-VALUE}).")
-  private int runs;
-
-  @Option(
-      names = "--seconds",
-      paramLabel = "N",
-      defaultValue = "4",
-      description = "Length of a turn (default: ${DEFAULT-VALUE}).")
-  private int seconds;
-
-  @Option(
-      names = "--warm-up",
-      paramLabel = "SECONDS",
-      defaultValue = "80",
-      description = "Warm-up time for the JIT compilers (default: ${DEFAULT-VALUE}).")
-  private int warmUp;
+  @Mixin TurnOptions turns = new TurnOptions(4, 80);
 
   @Option(
       names = "--transport",
@@ -80,15 +61,13 @@ final class TxCommand extends ReportingCommand {
   @Override
   public Integer call() throws Exception {
     reporting.within("--clients", clients, 1, 256);
-    reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
-    reporting.within("--seconds", seconds, 1, 600);
-    reporting.within("--warm-up", warmUp, 0, 600);
+    turns.check(reporting, 0);
     if (carrier == Carrier.TCP) {
       throw mistake("--transport is artery or lane, not tcp");
     }
     Map<String, Stints> all = new LinkedHashMap<>();
     List<String> tables = new ArrayList<>();
-    Duration turn = Duration.ofSeconds(seconds);
+    Duration turn = Duration.ofSeconds(turns.seconds);
     Path launcher = only.contains(Part.STORE) ? Launcher.path(spec) : null;
     reporting.begin(new Transport(carrier, false));
     if (only.contains(Part.STORE)) {
@@ -98,9 +77,9 @@ final class TxCommand extends ReportingCommand {
                   reporting.data(NAME),
                   new Transport(carrier, false),
                   clients,
-                  runs,
+                  turns.runs,
                   turn,
-                  Duration.ofSeconds(warmUp),
+                  Duration.ofSeconds(turns.warmUp),
                   reporting::progress)
               .run();
       all.put("transfers", store.transfers());
@@ -112,9 +91,9 @@ final class TxCommand extends ReportingCommand {
         new LibraryBench(
             reporting.data(NAME),
             clients,
-            runs,
+            turns.runs,
             turn,
-            Duration.ofSeconds(warmUp),
+            Duration.ofSeconds(turns.warmUp),
             reporting::progress);
     if (only.contains(Part.TABLES)) {
       all.put("tables", library.tables());
@@ -129,17 +108,7 @@ final class TxCommand extends ReportingCommand {
     reporting.end(
         NAME,
         String.join("\n", tables),
-        Map.of(
-            "clients",
-            clients,
-            "runs",
-            runs,
-            "seconds",
-            seconds,
-            "warmUp",
-            warmUp,
-            "transport",
-            carrier.toString()),
+        turns.with(Map.of("clients", clients, "transport", carrier.toString())),
         summary,
         all.values().stream().flatMap(stints -> stints.samples().stream()).toList());
     return 0;

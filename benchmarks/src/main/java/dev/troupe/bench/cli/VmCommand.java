@@ -5,6 +5,7 @@ import dev.troupe.bench.vm.VmFigures;
 import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ./troupe bench vm}. */
@@ -17,27 +18,7 @@ import picocli.CommandLine.Option;
 final class VmCommand extends ReportingCommand {
   static final String NAME = "vm";
 
-
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "Runs of each load (default: ${DEFAULT-VALUE}).")
-  private int runs;
-
-  @Option(
-      names = "--seconds",
-      paramLabel = "N",
-      defaultValue = "2",
-      description = "Length of each measurement (default: ${DEFAULT-VALUE}).")
-  private int seconds;
-
-  @Option(
-      names = "--warm-up",
-      paramLabel = "SECONDS",
-      defaultValue = "60",
-      description = "Warm-up time for the JIT compilers (default: ${DEFAULT-VALUE}).")
-  private int warmUp;
+  @Mixin TurnOptions turns = new TurnOptions(2, 60);
 
   @Option(
       names = "--kills",
@@ -48,13 +29,11 @@ final class VmCommand extends ReportingCommand {
 
   @Override
   public Integer call() throws Exception {
-    reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
-    reporting.within("--seconds", seconds, 1, 600);
-    reporting.within("--warm-up", warmUp, 4, 600);
+    turns.check(reporting, 4);
     reporting.within("--kills", kills, 1, Bounds.MAX_RUNS);
     Path launcher = Launcher.path(spec);
     reporting.begin();
-    VmBench.Plan plan = new VmBench.Plan(runs, seconds, warmUp, kills);
+    VmBench.Plan plan = new VmBench.Plan(turns.runs, turns.seconds, turns.warmUp, kills);
     VmFigures figures =
         new VmBench(
                 launcher, reporting.data(NAME), reporting.programs(NAME), plan, reporting::progress)
@@ -62,7 +41,7 @@ final class VmCommand extends ReportingCommand {
     reporting.end(
         NAME,
         figures.table(),
-        Map.of("runs", runs, "seconds", seconds, "warmUp", warmUp, "kills", kills),
+        turns.with(Map.of("kills", kills)),
         figures.summary(),
         figures.samples());
     return 0;

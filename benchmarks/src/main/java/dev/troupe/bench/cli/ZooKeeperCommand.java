@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ./troupe bench zookeeper}. */
@@ -17,27 +18,7 @@ import picocli.CommandLine.Option;
 final class ZooKeeperCommand extends ReportingCommand {
   static final String NAME = "zookeeper";
 
-
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "Runs of each system (default: ${DEFAULT-VALUE}).")
-  private int runs;
-
-  @Option(
-      names = "--seconds",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "Length of a turn (default: ${DEFAULT-VALUE}).")
-  private int seconds;
-
-  @Option(
-      names = "--warm-up",
-      paramLabel = "SECONDS",
-      defaultValue = "90",
-      description = "Warm-up time of each system's JIT compilers (default: ${DEFAULT-VALUE}).")
-  private int warmUp;
+  @Mixin TurnOptions turns = new TurnOptions(3, 90);
 
   @Option(
       names = "--kills",
@@ -48,7 +29,7 @@ final class ZooKeeperCommand extends ReportingCommand {
 
   @Override
   public Integer call() throws Exception {
-    Bounds.check(spec, seconds, warmUp, runs);
+    Bounds.check(spec, turns.seconds, turns.warmUp, turns.runs);
     reporting.within("--kills", kills, 0, Bounds.MAX_RUNS);
     Path launcher = Launcher.path(spec);
     reporting.begin();
@@ -56,16 +37,16 @@ final class ZooKeeperCommand extends ReportingCommand {
         new ZooKeeperBench(
                 launcher,
                 reporting.data(NAME),
-                runs,
-                Duration.ofSeconds(seconds),
-                Duration.ofSeconds(warmUp),
+                turns.runs,
+                Duration.ofSeconds(turns.seconds),
+                Duration.ofSeconds(turns.warmUp),
                 kills,
                 reporting::progress)
             .run();
     reporting.end(
         NAME,
         all.tables(),
-        Map.of("runs", runs, "seconds", seconds, "warmUp", warmUp, "kills", kills),
+        turns.with(Map.of("kills", kills)),
         Map.of("loads", all.loads().summary(), "failoverMillis", all.failoverMillis()),
         all.loads().samples());
     return 0;

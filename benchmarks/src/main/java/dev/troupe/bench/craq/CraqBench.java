@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.drive.FreePorts;
 import dev.troupe.bench.launch.AtExit;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.launch.Program;
 import dev.troupe.bench.launch.TroupeNodes;
 import dev.troupe.bench.work.Stint;
@@ -141,21 +142,14 @@ public record CraqBench(
   }
 
   private static void awaitSettled(TroupeNodes nodes) throws IOException, InterruptedException {
-    long end = System.nanoTime() + SETTLING.toNanos();
-    while (true) {
-      String last;
-      try {
-        JsonNode now = new ObjectMapper().readTree(nodes.troupe(SETTLING, "chains", "--json"));
-        if (now.path("settled").asBoolean() && now.at("/chains/0/members").size() == 3) {
-          return;
-        }
-        last = now.path("nodes").toString();
-      } catch (IOException managerIsMoving) {
-        last = managerIsMoving.toString();
-      }
-      if (System.nanoTime() - end > 0) {
-        throw new IOException("the chains do not settle: " + last);
-      }
+    new Polling(SETTLING, Duration.ZERO)
+        .until("the chains do not settle", List.of(), () -> requireSettled(nodes));
+  }
+
+  private static void requireSettled(TroupeNodes nodes) throws IOException, InterruptedException {
+    JsonNode now = new ObjectMapper().readTree(nodes.troupe(SETTLING, "chains", "--json"));
+    if (!now.path("settled").asBoolean() || now.at("/chains/0/members").size() != 3) {
+      throw new IOException(now.path("nodes").toString());
     }
   }
 }

@@ -149,14 +149,6 @@ public final class Driver {
    * @throws IllegalStateException if they are not
    */
   public void settle() throws IOException {
-    link.put(Frames.READ, 0, NOTHING);
-    link.flush();
-    do {
-      link.await();
-    } while (!link.next());
-    if (link.kind() != Frames.OK) {
-      throw new IllegalStateException("the last read failed");
-    }
-    ledger.settle(link.payload());
+    ledger.settle(link.read(NOTHING));
   }
 }

@@ -1,11 +1,9 @@
 package dev.troupe.bench.drive;
 
+import dev.troupe.app.ops.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** Folders that are there for one turn. */
 public final class Folders {
@@ -20,15 +18,6 @@ public final class Folders {
 
   /** Deletes it with all that is in it, if it is there. */
   public static void delete(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    List<Path> inside;
-    try (Stream<Path> walk = Files.walk(folder)) {
-      inside = walk.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path path : inside) {
-      Files.deleteIfExists(path);
-    }
+    Disk.deleteTree(folder);
   }
 }

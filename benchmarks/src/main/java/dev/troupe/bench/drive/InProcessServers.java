@@ -3,6 +3,7 @@ package dev.troupe.bench.drive;
 import dev.troupe.bench.peer.Peer;
 import dev.troupe.bench.peer.Replica;
 import dev.troupe.bench.peer.ReplicaPlace;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,8 @@ final class InProcessServers implements Servers {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** A start may wait for the others, so each has a thread. */
-  private final ExecutorService threads = Executors.newFixedThreadPool(REPLICAS, Daemons::make);
+  private final ExecutorService threads =
+      Executors.newFixedThreadPool(REPLICAS, new Daemons("replica"));
 
   private final List<Future<Replica>> replicas = new ArrayList<>();
 

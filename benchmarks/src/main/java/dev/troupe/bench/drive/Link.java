@@ -1,5 +1,6 @@
 package dev.troupe.bench.drive;
 
+import dev.troupe.bench.wire.Frames;
 import java.io.IOException;
 
 /** The client's way to one server. For one thread. */
@@ -29,6 +30,28 @@ public interface Link extends AutoCloseable {
 
   /** Its payload. */
   byte[] payload();
+
+  /** Waits for the next reply, and moves on to it. */
+  default void awaitNext() throws IOException {
+    do {
+      await();
+    } while (!next());
+  }
+
+  /**
+   * Sends one read, while nothing else is under way, and returns its answer.
+   *
+   * @throws IllegalStateException if it is refused
+   */
+  default byte[] read(byte[] query) throws IOException {
+    put(Frames.READ, 0, query);
+    flush();
+    awaitNext();
+    if (kind() != Frames.OK) {
+      throw new IllegalStateException("a read failed");
+    }
+    return payload();
+  }
 
   @Override
   void close() throws IOException;

@@ -13,19 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** Carries out a plan. */
-public final class RaftBench {
-
-  private final Plan plan;
-  private final Consumer<String> progress;
-
-  /**
-   * @param progress is told what has been done, line by line
-   */
-  public RaftBench(Plan plan, Consumer<String> progress) {
-    this.plan = plan;
-    this.progress = progress;
-  }
+/**
+ * Carries out a plan.
+ *
+ * @param progress is told what has been done, line by line
+ */
+public record RaftBench(Plan plan, Consumer<String> progress) {
 
   /**
    * Measures all.

@@ -77,9 +77,7 @@ final class SocketServers implements Servers {
   private static boolean leads(Link link) throws IOException {
     link.put(Frames.LEADS, 0, new byte[0]);
     link.flush();
-    do {
-      link.await();
-    } while (!link.next());
+    link.awaitNext();
     return link.payload()[0] == 1;
   }
 

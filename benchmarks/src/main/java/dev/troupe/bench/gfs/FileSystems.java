@@ -9,10 +9,4 @@ public interface FileSystems extends Measured {
 
   /** Begins a turn with so many clients; all that it writes is in this folder. */
   MeasuredFiles start(Path folder, int clients) throws IOException, InterruptedException;
-
-  /** Files have no leader. */
-  @Override
-  default boolean linearizableReads() {
-    return true;
-  }
 }

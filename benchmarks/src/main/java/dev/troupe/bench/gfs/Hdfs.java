@@ -1,6 +1,7 @@
 package dev.troupe.bench.gfs;
 
 import dev.troupe.bench.launch.PeerLibraries;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.launch.Sources;
 import java.io.File;
 import java.io.IOException;
@@ -13,7 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** HDFS from Maven Central. Its client runs in this JVM, as ours does. */
-public final class Hdfs implements FileSystems {
+public record Hdfs(String version, String serverClassPath, ClassLoader loader)
+    implements FileSystems {
 
   /** As on the command line. */
   public static final String NAME = "hdfs";
@@ -21,16 +23,6 @@ public final class Hdfs implements FileSystems {
   private static final Sources SOURCES = new Sources("/hdfs");
   private static final String CLIENT = "HdfsClient";
   private static final Duration PAUSE = Duration.ofMillis(250);
-
-  private final String version;
-  private final String serverClassPath;
-  private final ClassLoader loader;
-
-  private Hdfs(String version, String serverClassPath, ClassLoader loader) {
-    this.version = version;
-    this.serverClassPath = serverClassPath;
-    this.loader = loader;
-  }
 
   /** Fetches it if necessary, and compiles its client into a subfolder of programs. */
   public static Hdfs prepare(Path programs, Consumer<String> progress)
@@ -57,11 +49,6 @@ public final class Hdfs implements FileSystems {
   }
 
   @Override
-  public String version() {
-    return version;
-  }
-
-  @Override
   public String setup() {
     return "a name node and three data nodes, without native libraries; SYNC_BLOCK and hsync, so"
         + " three replicas sync each file or group of records, and one name node its log;"
@@ -77,7 +64,11 @@ public final class Hdfs implements FileSystems {
       while (all.size() < 2 * clients) {
         all.add(connect(servers.address(), all.size() >= clients));
       }
-      await(servers, all.get(0));
+      new Polling(HdfsServers.START_LIMIT, PAUSE)
+          .until(
+              "the servers of HDFS do not start",
+              servers.processes(),
+              () -> requireAll(all.get(0)));
       return new HdfsFiles(servers, all);
     } catch (IOException | InterruptedException | RuntimeException e) {
       servers.close();
@@ -97,21 +88,9 @@ public final class Hdfs implements FileSystems {
     }
   }
 
-  private static void await(HdfsServers servers, BlockingClient client)
-      throws IOException, InterruptedException {
-    long end = System.nanoTime() + HdfsServers.START_LIMIT.toNanos();
-    IOException last = null;
-    while (System.nanoTime() - end < 0
-        && servers.processes().stream().allMatch(ProcessHandle::isAlive)) {
-      try {
-        if (client.servers() == MeasuredFiles.COPIES) {
-          return;
-        }
-      } catch (IOException notYet) {
-        last = notYet;
-      }
-      Thread.sleep(PAUSE.toMillis());
+  private static void requireAll(BlockingClient client) throws IOException {
+    if (client.servers() != MeasuredFiles.COPIES) {
+      throw new IOException("a data node is missing");
     }
-    throw new IOException("the servers of HDFS do not start", last);
   }
 }

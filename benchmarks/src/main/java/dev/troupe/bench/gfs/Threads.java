@@ -1,5 +1,6 @@
 package dev.troupe.bench.gfs;
 
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -13,12 +14,7 @@ public final class Threads {
 
   /** Kept between works, as libraries keep buffers for each thread. */
   private static final ExecutorService POOL =
-      Executors.newCachedThreadPool(
-          work -> {
-            Thread thread = new Thread(work, "bench-client");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(new Daemons("bench-client"));
 
   /** One of them. */
   public interface Task {

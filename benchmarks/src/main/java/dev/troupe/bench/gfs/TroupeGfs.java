@@ -6,23 +6,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Ours: three nodes with the settings that they are delivered with. */
-public final class TroupeGfs implements FileSystems {
+public record TroupeGfs(Deployment where, String version, boolean pinned) implements FileSystems {
 
   /** As on the command line. */
   public static final String NAME = "troupe";
 
   /** The same nodes with the master's log on one of them, as HDFS has it on its one name node. */
   public static final String PINNED = "troupe-pinned";
-
-  private final Deployment where;
-  private final String version;
-  private final boolean pinned;
-
-  private TroupeGfs(Deployment where, String version, boolean pinned) {
-    this.pinned = pinned;
-    this.where = where;
-    this.version = version;
-  }
 
   /** As it is delivered; built before this returns, if it was not. */
   public static TroupeGfs asDelivered(Deployment where) throws IOException, InterruptedException {
@@ -37,11 +27,6 @@ public final class TroupeGfs implements FileSystems {
   @Override
   public String name() {
     return pinned ? PINNED : NAME;
-  }
-
-  @Override
-  public String version() {
-    return version;
   }
 
   @Override

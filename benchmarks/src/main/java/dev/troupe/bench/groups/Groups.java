@@ -60,11 +60,6 @@ public record Groups(int count, long heapBytes, Timing timing) implements Measur
     return Transport.DEFAULT;
   }
 
-  @Override
-  public boolean linearizableReads() {
-    return true;
-  }
-
   /** Many groups are measured by what one does. */
   @Override
   public boolean ours() {

@@ -7,13 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.BitSet;
 
 /** A way to a node for what is asked of it, rather than of its groups; one question at a time. */
-final class NodeLink implements AutoCloseable {
-
-  private final Link link;
-
-  NodeLink(Link link) {
-    this.link = link;
-  }
+record NodeLink(Link link) implements AutoCloseable {
 
   /** Asks, and does not wait. */
   void put(NodeAsk ask) throws IOException {
@@ -27,9 +21,7 @@ final class NodeLink implements AutoCloseable {
    * @throws IOException if there is none in time
    */
   byte[] take() throws IOException {
-    do {
-      link.await();
-    } while (!link.next());
+    link.awaitNext();
     return link.payload();
   }
 

@@ -5,21 +5,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** What a reader sees of the nodes: a row for each figure, many groups beside one. */
-public final class NodeTable {
-
-  private final NodeSamples samples;
-  private final Groups many;
-  private final Groups few;
-
-  /**
-   * @param many the system that has more groups
-   */
-  public NodeTable(NodeSamples samples, Groups many, Groups few) {
-    this.samples = samples;
-    this.many = many;
-    this.few = few;
-  }
+/**
+ * What a reader sees of the nodes: a row for each figure, many groups beside one.
+ *
+ * @param many the system that has more groups
+ */
+public record NodeTable(NodeSamples samples, Groups many, Groups few) {
 
   /** The whole table, without a line's end at its end. */
   public String text() {

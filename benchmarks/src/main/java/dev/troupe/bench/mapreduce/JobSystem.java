@@ -14,10 +14,4 @@ public interface JobSystem extends Measured {
   default boolean does(JobKind kind) {
     return ours() || !kind.readsTables();
   }
-
-  /** Jobs have no leader. */
-  @Override
-  default boolean linearizableReads() {
-    return true;
-  }
 }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Spark, DuckDB or Hadoop, in a JVM whose class path has only that peer and the user's program. */
-public final class PeerJobs implements JobSystem {
+public record PeerJobs(Kind kind, String version, String classPath) implements JobSystem {
 
   /** The peers, each with the name of its POM and its main class among the resources. */
   public enum Kind {
@@ -67,16 +67,6 @@ public final class PeerJobs implements JobSystem {
           .map(name -> "--add-opens=java.base/" + name + "=ALL-UNNAMED")
           .toList();
 
-  private final Kind kind;
-  private final String version;
-  private final String classPath;
-
-  private PeerJobs(Kind kind, String version, String classPath) {
-    this.kind = kind;
-    this.version = version;
-    this.classPath = classPath;
-  }
-
   /** Fetches the peer if necessary, and compiles its program into a subfolder of programs. */
   public static PeerJobs prepare(Kind kind, Path programs, Consumer<String> progress)
       throws IOException, InterruptedException {
@@ -99,11 +89,6 @@ public final class PeerJobs implements JobSystem {
   @Override
   public boolean does(JobKind work) {
     return kind.does(work);
-  }
-
-  @Override
-  public String version() {
-    return version;
   }
 
   @Override

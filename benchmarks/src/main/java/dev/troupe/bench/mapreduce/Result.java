@@ -1,5 +1,6 @@
 package dev.troupe.bench.mapreduce;
 
+import dev.troupe.net.Hashes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -43,7 +43,7 @@ final class Result {
    *     have different words each, and are merged
    */
   static String digest(JobKind kind, InputStream files) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Hashes.named("SHA-256");
     if (kind == JobKind.SORT) {
       try (InputStream all = new DigestInputStream(files, digest)) {
         all.transferTo(OutputStream.nullOutputStream());
@@ -61,14 +61,6 @@ final class Result {
     try (BufferedReader all =
         new BufferedReader(new InputStreamReader(files, StandardCharsets.UTF_8))) {
       return all.lines().sorted().toList();
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has it", e);
     }
   }
 }

@@ -6,27 +6,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Ours: nodes with the settings that they are delivered with. */
-public final class TroupeJobs implements JobSystem {
+public record TroupeJobs(Deployment where, int nodes, Path jar, String version, boolean handWritten)
+    implements JobSystem {
 
   /** With the default of three nodes. Other numbers are added to it, as in {@code troupe-1}. */
   public static final String NAME = "troupe";
 
   /** The sum and the join as hand-written jobs, which count as a peer of the pipelines. */
   public static final String HAND_WRITTEN = "troupe-jobs";
-
-  private final Deployment where;
-  private final int nodes;
-  private final Path jar;
-  private final String version;
-  private final boolean handWritten;
-
-  private TroupeJobs(Deployment where, int nodes, Path jar, String version, boolean handWritten) {
-    this.where = where;
-    this.nodes = nodes;
-    this.jar = jar;
-    this.version = version;
-    this.handWritten = handWritten;
-  }
 
   /**
    * As it is delivered; built before this returns, if it was not.
@@ -40,18 +27,13 @@ public final class TroupeJobs implements JobSystem {
   }
 
   /** Has the same nodes run the hand-written jobs in place of the pipelines. */
-  public TroupeJobs handWritten() {
+  public TroupeJobs withHandWritten() {
     return new TroupeJobs(where, nodes, jar, version, true);
   }
 
   @Override
   public String name() {
     return (handWritten ? HAND_WRITTEN : NAME) + (nodes == 3 ? "" : "-" + nodes);
-  }
-
-  @Override
-  public String version() {
-    return version;
   }
 
   @Override

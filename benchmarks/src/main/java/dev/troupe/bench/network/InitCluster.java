@@ -6,6 +6,7 @@ import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.admin.AdminFile;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.Nodes;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.launch.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ public final class InitCluster implements Nodes {
     for (int number = 1; number <= nodes; number++) {
       startNode(number, nodes);
     }
-    awaitReady();
+    new Polling(LIMIT, PAUSE).until("the nodes do not start", processes(), this::requireReady);
   }
 
   private void startNode(int number, int nodes) throws IOException {
@@ -74,25 +75,14 @@ public final class InitCluster implements Nodes {
     return folder.resolve("n" + number + ".txt");
   }
 
-  private void awaitReady() throws IOException, InterruptedException {
-    long until = System.nanoTime() + LIMIT.toNanos();
-    while (true) {
-      try {
-        for (int number = 1; number <= running.size(); number++) {
-          String said = Files.readString(output(number));
-          if (!said.contains(" serves")) { // `status` would take processors from the start
-            throw new IOException("n" + number + " does not serve: " + said);
-          }
-        }
-        troupe(LIMIT, "status");
-        return;
-      } catch (IOException notYet) {
-        if (System.nanoTime() - until > 0 || !running.stream().allMatch(Process::isAlive)) {
-          throw notYet;
-        }
-        Thread.sleep(PAUSE.toMillis());
+  private void requireReady() throws IOException, InterruptedException {
+    for (int number = 1; number <= running.size(); number++) {
+      String said = Files.readString(output(number));
+      if (!said.contains(" serves")) { // `status` would take processors from the start
+        throw new IOException("n" + number + " does not serve: " + said);
       }
     }
+    troupe(LIMIT, "status");
   }
 
   private Path top() {

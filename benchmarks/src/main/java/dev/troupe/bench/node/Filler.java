@@ -5,7 +5,8 @@ import dev.troupe.bench.wire.Frames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.function.LongConsumer;
+import java.util.Locale;
+import java.util.function.Consumer;
 
 /** Has so many writes acknowledged by one node, as fast as it can. For one thread. */
 public final class Filler {
@@ -14,6 +15,7 @@ public final class Filler {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final int MOST_FAILURES_IN_TURN = 20_000;
+  private static final long TOLD_EACH_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final SocketLink link;
   private final Writer.Book book;
@@ -31,17 +33,20 @@ public final class Filler {
   /**
    * Writes; what fails is tried again.
    *
-   * @param progress is told how many were acknowledged, now and then
+   * @param progress is told now and then how many of {@code what} are written
    * @throws IOException if the node is gone, or fails very many in turn
    */
-  public static void fill(int frontPort, Writer.Book book, long count, LongConsumer progress)
+  public static void fill(
+      int frontPort, Writer.Book book, long count, String what, Consumer<String> progress)
       throws IOException, InterruptedException {
     try (SocketLink link = SocketLink.to(frontPort, PATIENCE)) {
-      new Filler(link, book, count).run(progress);
+      new Filler(link, book, count).run(what, progress);
     }
   }
 
-  private void run(LongConsumer progress) throws IOException, InterruptedException {
+  private void run(String what, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    long toldAt = System.nanoTime();
     while (sent < Math.min(UNDER_WAY, count)) {
       sendAnother();
     }
@@ -52,7 +57,11 @@ public final class Filler {
         take();
       }
       link.flush();
-      progress.accept(acknowledged);
+      if (System.nanoTime() - toldAt > TOLD_EACH_NANOS) {
+        toldAt = System.nanoTime();
+        progress.accept(
+            String.format(Locale.ROOT, "%,d of %,d %s written", acknowledged, count, what));
+      }
     }
   }
 

@@ -6,7 +6,6 @@ import dev.troupe.bench.peer.ReplicaPlace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,11 +100,6 @@ public final class NodeGroup implements AutoCloseable {
   /** A node that runs. */
   public NodeProcess node(int node) {
     return nodes.get(node);
-  }
-
-  /** The indexes of all nodes that run. */
-  public List<Integer> running() {
-    return new ArrayList<>(nodes.keySet());
   }
 
   /** Ends a node as SIGKILL does, and waits until it is gone. */

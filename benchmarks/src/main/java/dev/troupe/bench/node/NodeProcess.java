@@ -2,6 +2,7 @@ package dev.troupe.bench.node;
 
 import dev.troupe.bench.drive.JavaCommand;
 import dev.troupe.bench.peer.ReplicaPlace;
+import dev.troupe.net.Daemons;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -50,9 +51,7 @@ public final class NodeProcess implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(command(setup, place));
     builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     NodeProcess node = new NodeProcess(builder.start(), log, listener);
-    Thread hearing = new Thread(node::hear, "hear-" + place.name());
-    hearing.setDaemon(true);
-    hearing.start();
+    Daemons.start("hear-" + place.name(), node::hear);
     return node;
   }
 
@@ -133,11 +132,6 @@ public final class NodeProcess implements AutoCloseable {
   /** Its number in the system. */
   public long pid() {
     return process.pid();
-  }
-
-  /** True until it has ended. */
-  boolean isAlive() {
-    return process.isAlive();
   }
 
   /** Ends it as SIGKILL does, and waits until it is gone. */

@@ -6,15 +6,7 @@ import java.io.InputStream;
 import java.util.function.Consumer;
 
 /** Tells when its state is captured, written and restored, and how long each takes. */
-final class WatchedMachine implements StateMachine {
-
-  private final StateMachine inner;
-  private final Consumer<Said> told;
-
-  WatchedMachine(StateMachine inner, Consumer<Said> told) {
-    this.inner = inner;
-    this.told = told;
-  }
+record WatchedMachine(StateMachine inner, Consumer<Said> told) implements StateMachine {
 
   @Override
   public byte[] apply(long index, long timeMillis, byte[] command) {

@@ -31,11 +31,6 @@ final class JRaftPeer implements Peer {
   }
 
   @Override
-  public boolean linearizableReads() {
-    return true;
-  }
-
-  @Override
   public Replica start(ReplicaPlace place) {
     JRaftMachine machine = new JRaftMachine();
     PeerId self = new PeerId(HOST, place.port());

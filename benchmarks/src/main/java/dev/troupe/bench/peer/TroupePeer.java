@@ -29,11 +29,6 @@ record TroupePeer(Transport transport) implements Peer {
   }
 
   @Override
-  public boolean linearizableReads() {
-    return true;
-  }
-
-  @Override
   public boolean ours() {
     return true;
   }

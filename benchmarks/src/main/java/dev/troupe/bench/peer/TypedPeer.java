@@ -33,11 +33,6 @@ final class TypedPeer implements Peer {
   }
 
   @Override
-  public boolean linearizableReads() {
-    return true;
-  }
-
-  @Override
   public Replica start(ReplicaPlace place) {
     ActorSystem<Void> system = TroupeSystem.start(place, transport(), TypedTally.SETTINGS);
     GroupSpec spec = TroupeReplica.spec(place, TypedTally.BEHAVIOR.stateMachine(system));

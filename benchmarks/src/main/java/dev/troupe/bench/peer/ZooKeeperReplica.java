@@ -1,5 +1,6 @@
 package dev.troupe.bench.peer;
 
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,9 +37,7 @@ final class ZooKeeperReplica implements Replica {
    */
   static ZooKeeperReplica start(QuorumPeerConfig config, ZooKeeperClient client) throws Exception {
     CompletableFuture<QuorumPeer> started = new CompletableFuture<>();
-    Thread main = new Thread(() -> run(config, started), "zookeeper");
-    main.setDaemon(true);
-    main.start();
+    Thread main = Daemons.start("zookeeper", () -> run(config, started));
     try {
       return new ZooKeeperReplica(started.get(START_SECONDS, TimeUnit.SECONDS), main, client);
     } catch (ExecutionException | TimeoutException | InterruptedException e) {

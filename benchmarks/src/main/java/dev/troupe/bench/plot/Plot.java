@@ -16,8 +16,10 @@ import java.util.Locale;
 /**
  * All samples as a drawing, SVG: requests a second and latencies over the requests under way, a row
  * for writes and one for reads, a colour for each system.
+ *
+ * @param samples at least one of each peer under each load
  */
-public final class Plot {
+public record Plot(Machine machine, Plan plan, Samples samples) {
 
   private static final double WIDTH = 960;
   private static final double LEFT = 70;
@@ -27,19 +29,6 @@ public final class Plot {
   private static final double ABOVE_PANEL = 34;
   private static final double ROW = ABOVE_PANEL + Panel.HEIGHT + 52;
   private static final int CHARACTERS = 130;
-
-  private final Machine machine;
-  private final Plan plan;
-  private final Samples samples;
-
-  /**
-   * @param samples at least one of each peer under each load
-   */
-  public Plot(Machine machine, Plan plan, Samples samples) {
-    this.machine = machine;
-    this.plan = plan;
-    this.samples = samples;
-  }
 
   /** Writes it to a file, whose folder is made. */
   public void writeTo(Path file, Instant at) throws IOException {

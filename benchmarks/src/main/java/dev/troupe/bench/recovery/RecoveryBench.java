@@ -11,10 +11,8 @@ import dev.troupe.bench.node.ProcessMemory;
 import dev.troupe.bench.node.Said;
 import dev.troupe.bench.node.TallyBook;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -24,7 +22,6 @@ public final class RecoveryBench {
 
   private static final double MICROS_IN_SECOND = 1_000_000;
   private static final double NANOS_IN_SECOND = 1_000_000_000;
-  private static final long TOLD_EACH_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final RecoveryPlan plan;
   private final Consumer<String> progress;
@@ -32,7 +29,6 @@ public final class RecoveryBench {
   private final TallyBook book = new TallyBook(RecoveryPlan.COMMAND_BYTES);
   private final List<Heard> heard = new CopyOnWriteArrayList<>();
   private final List<Stage> stages = new ArrayList<>();
-  private long toldAt = System.nanoTime();
 
   /**
    * @param progress is told what has been done, line by line
@@ -75,17 +71,8 @@ public final class RecoveryBench {
   private double fill(NodeGroup group) throws IOException, InterruptedException {
     long begin = System.nanoTime();
     int port = group.frontPort(group.awaitLeader());
-    Filler.fill(port, book, plan.entries(), this::tell);
+    Filler.fill(port, book, plan.entries(), "entries", progress);
     return (System.nanoTime() - begin) / NANOS_IN_SECOND;
-  }
-
-  private void tell(long written) {
-    long now = System.nanoTime();
-    if (now - toldAt > TOLD_EACH_NANOS) {
-      toldAt = now;
-      progress.accept(
-          String.format(Locale.ROOT, "%,d of %,d entries written", written, plan.entries()));
-    }
   }
 
   private void startAgain(String name, NodeSetup nodes, List<Integer> ports)
@@ -103,7 +90,7 @@ public final class RecoveryBench {
     double front = secondsSince(began);
     int leader = group.awaitLeader();
     int port = group.frontPort(leader);
-    Filler.fill(port, book, 1, written -> {});
+    Filler.fill(port, book, 1, "entries", line -> {});
     double answered = secondsSince(began);
     book.settle(port);
     for (int node = 0; node < plan.members(); node++) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The tool that comes with Redis. It ends at the first error that a server replies. */
-public final class RedisBenchmark implements Tool {
+public record RedisBenchmark(String path, List<String> tlsOptions) implements Tool {
 
   private static final String NAME = "redis-benchmark";
 
@@ -17,14 +17,6 @@ public final class RedisBenchmark implements Tool {
   private static final int SLOWER = 10;
 
   private static final Duration AT_LEAST = Duration.ofMinutes(1);
-
-  private final String path;
-  private final List<String> tlsOptions;
-
-  private RedisBenchmark(String path, List<String> tlsOptions) {
-    this.path = path;
-    this.tlsOptions = tlsOptions;
-  }
 
   /**
    * The one that is installed.

@@ -2,6 +2,7 @@ package dev.troupe.bench.redis;
 
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.Certificate;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.launch.PortRow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,13 +45,8 @@ final class RedisServers implements StoreServers {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
-    long end = System.nanoTime() + START_LIMIT.toNanos();
-    while (!serves()) {
-      if (!process.isAlive() || System.nanoTime() > end) {
-        throw new IOException("redis-server does not serve; see " + log);
-      }
-      Thread.sleep(PAUSE.toMillis());
-    }
+    new Polling(START_LIMIT, PAUSE)
+        .until("redis-server does not serve; see " + log, processes(), this::ping);
   }
 
   private List<String> command() {
@@ -72,12 +68,9 @@ final class RedisServers implements StoreServers {
     return command;
   }
 
-  private boolean serves() {
+  private void ping() throws IOException {
     try (StoreClient client = StoreClient.to(port)) {
       client.ping();
-      return true;
-    } catch (IOException e) {
-      return false; // not yet; if it never does, its log says why
     }
   }
 

@@ -12,20 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** One redis-server that syncs each write to disk before it answers. */
-public final class RedisStore implements Store {
+public record RedisStore(Path server, String version, boolean tls) implements Store {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Pattern VERSION = Pattern.compile("v=(\\S+)");
-
-  private final Path server;
-  private final String version;
-  private final boolean tls;
-
-  private RedisStore(Path server, String version, boolean tls) {
-    this.tls = tls;
-    this.server = server;
-    this.version = version;
-  }
 
   /**
    * The one that is installed.
@@ -59,19 +49,8 @@ public final class RedisStore implements Store {
   }
 
   @Override
-  public String version() {
-    return version;
-  }
-
-  @Override
   public String setup() {
     return "one " + String.join(" ", RedisServers.OPTIONS);
-  }
-
-  /** There is one server, and one thread that executes. */
-  @Override
-  public boolean linearizableReads() {
-    return true;
   }
 
   @Override

@@ -7,13 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Our three nodes, as a store. */
-final class TroupeServers implements StoreServers {
-
-  private final TroupeNodes nodes;
-
-  TroupeServers(TroupeNodes nodes) {
-    this.nodes = nodes;
-  }
+record TroupeServers(TroupeNodes nodes) implements StoreServers {
 
   @Override
   public void start() throws IOException, InterruptedException {

@@ -7,19 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Ours: three nodes on this machine as {@code ./troupe up} starts them. */
-public final class TroupeStore implements Store {
-
-  private final Path launcher;
-  private final String version;
-  private final Transport transport;
-  private final boolean lease;
-
-  TroupeStore(Path launcher, String version, Transport transport, boolean lease) {
-    this.transport = transport;
-    this.launcher = launcher;
-    this.version = version;
-    this.lease = lease;
-  }
+public record TroupeStore(Path launcher, String version, Transport transport, boolean lease)
+    implements Store {
 
   /** As it is delivered; built before this returns, if it was not. */
   public static TroupeStore asDelivered(Path launcher) throws IOException, InterruptedException {
@@ -42,26 +31,11 @@ public final class TroupeStore implements Store {
   }
 
   @Override
-  public Transport transport() {
-    return transport;
-  }
-
-  @Override
-  public String version() {
-    return version;
-  }
-
-  @Override
   public String setup() {
     return "three nodes by ./troupe up over "
         + transport.label()
         + ", other settings as delivered"
         + (lease ? " but troupe.raft.read.lease = on" : "");
-  }
-
-  @Override
-  public boolean linearizableReads() {
-    return true;
   }
 
   @Override

@@ -13,10 +13,12 @@ public interface Measured {
   String setup();
 
   /**
-   * True if a leader asks a majority, or holds a lease, before it answers a read. Reads of others
-   * are measured, and not compared.
+   * False if a leader answers a read without asking a majority or holding a lease. Such reads are
+   * measured, and not compared.
    */
-  boolean linearizableReads();
+  default boolean linearizableReads() {
+    return true;
+  }
 
   /** How its processes reach each other; for a single server, how its clients reach it. */
   default Transport transport() {

@@ -2,6 +2,9 @@ package dev.troupe.bench.result;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /** The median of some values, with the least and the greatest. */
 public record Spread(double median, double least, double greatest) {
@@ -29,5 +32,11 @@ public record Spread(double median, double least, double greatest) {
     Double[] quotients = new Double[above.length];
     Arrays.setAll(quotients, i -> above[i] / below[i]);
     return of(Arrays.asList(quotients));
+  }
+
+  /** The median of the figures that are known, for people; a dash if none is. */
+  public static String medianOfKnown(Stream<OptionalDouble> figures, int digits) {
+    List<Double> known = figures.flatMapToDouble(OptionalDouble::stream).boxed().toList();
+    return known.isEmpty() ? "-" : TextTable.number(of(known).median(), digits);
   }
 }

@@ -79,13 +79,7 @@ public final class Table {
   }
 
   private String known(String system, Point point, Function<Sample, OptionalDouble> figure) {
-    List<Double> known =
-        samples.of(system, point).stream()
-            .map(figure)
-            .filter(OptionalDouble::isPresent)
-            .map(OptionalDouble::getAsDouble)
-            .toList();
-    return known.isEmpty() ? "-" : String.format(Locale.ROOT, "%,.0f", Spread.of(known).median());
+    return Spread.medianOfKnown(samples.of(system, point).stream().map(figure), 0);
   }
 
   /** Of each of ours by this one, which is not ours. */

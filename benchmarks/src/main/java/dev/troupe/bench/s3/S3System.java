@@ -24,9 +24,4 @@ public interface S3System extends Measured {
 
   /** Starts its processes, and returns a client of the first, which need not answer yet. */
   S3Client start(Servers servers) throws IOException, InterruptedException;
-
-  @Override
-  default boolean linearizableReads() {
-    return true;
-  }
 }

@@ -2,6 +2,7 @@ package dev.troupe.bench.s3;
 
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.AtExit;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.launch.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,10 +20,6 @@ public final class Servers implements AutoCloseable {
 
   private static final Duration START_LIMIT = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(250);
-
-  interface Attempt {
-    void run() throws IOException;
-  }
 
   final Path folder;
   final List<ProcessHandle> processes = new ArrayList<>();
@@ -69,19 +66,8 @@ public final class Servers implements AutoCloseable {
   }
 
   /** Repeats a request while the servers start. */
-  void await(Attempt attempt) throws IOException, InterruptedException {
-    long until = System.nanoTime() + START_LIMIT.toNanos();
-    while (true) {
-      try {
-        attempt.run();
-        return;
-      } catch (IOException notYet) {
-        if (System.nanoTime() - until > 0 || !processes.stream().allMatch(ProcessHandle::isAlive)) {
-          throw new IOException("the servers do not start: " + notYet.getMessage(), notYet);
-        }
-        Thread.sleep(PAUSE.toMillis());
-      }
-    }
+  void await(Polling.Attempt attempt) throws IOException, InterruptedException {
+    new Polling(START_LIMIT, PAUSE).until("the servers do not start", processes, attempt);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.troupe.bench.peer.Replica;
 import dev.troupe.bench.wire.FrameReader;
 import dev.troupe.bench.wire.FrameWriter;
 import dev.troupe.bench.wire.Frames;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ final class Connection {
   private final Socket socket;
   private final Replica replica;
   private final BlockingQueue<Reply> replies = new ArrayBlockingQueue<>(MAX_OUTSTANDING);
-  private final Thread sender = daemon(this::sendReplies, "replies");
+  private final Thread sender = new Daemons("replies").newThread(this::sendReplies);
 
   private Connection(Socket socket, Replica replica) {
     this.socket = socket;
@@ -33,13 +34,7 @@ final class Connection {
   static void start(Socket socket, Replica replica) {
     Connection connection = new Connection(socket, replica);
     connection.sender.start();
-    daemon(connection::takeRequests, "requests").start();
-  }
-
-  private static Thread daemon(Runnable loop, String name) {
-    Thread thread = new Thread(loop, name);
-    thread.setDaemon(true);
-    return thread;
+    Daemons.start("requests", connection::takeRequests);
   }
 
   private void takeRequests() {

@@ -1,6 +1,7 @@
 package dev.troupe.bench.server;
 
 import dev.troupe.bench.peer.Replica;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,9 +24,7 @@ public final class Front implements AutoCloseable {
   public static Front open(Replica replica) throws IOException {
     Front front =
         new Front(new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()), replica);
-    Thread thread = new Thread(front::accept, "front");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("front", front::accept);
     return front;
   }
 

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -23,14 +22,12 @@ public final class SnapshotBench {
   private static final int MEMBERS = 3;
   private static final Duration SNAPSHOT_LIMIT = Duration.ofMinutes(15);
   private static final Duration PAUSE = Duration.ofMillis(20);
-  private static final long TOLD_EACH_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final SnapshotPlan plan;
   private final Consumer<String> progress;
   private final StoreBook book;
   private final List<Heard> heard = new CopyOnWriteArrayList<>();
   private final List<Window> windows = new ArrayList<>();
-  private long toldAt = System.nanoTime();
 
   /**
    * @param progress is told what has been done, line by line
@@ -54,21 +51,13 @@ public final class SnapshotBench {
     try (NodeGroup group = NodeGroup.onEmptyFolders(setup, heard::add)) {
       group.startAll();
       int leader = group.awaitLeader();
-      Filler.fill(group.frontPort(leader), book, plan.keys(), this::tell);
+      Filler.fill(group.frontPort(leader), book, plan.keys(), "keys", progress);
       progress.accept("the store is filled");
       times = measure(group, leader);
       book.settle(group.frontPort(group.awaitLeader()));
     }
     Folders.delete(plan.folder());
     return times;
-  }
-
-  private void tell(long written) {
-    long now = System.nanoTime();
-    if (now - toldAt > TOLD_EACH_NANOS) {
-      toldAt = now;
-      progress.accept(String.format(Locale.ROOT, "%,d of %,d keys written", written, plan.keys()));
-    }
   }
 
   private SnapshotTimes measure(NodeGroup group, int leader)

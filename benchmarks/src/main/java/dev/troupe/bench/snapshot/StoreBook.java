@@ -1,9 +1,8 @@
 package dev.troupe.bench.snapshot;
 
 import dev.troupe.bench.drive.SocketLink;
+import dev.troupe.bench.node.NumberedWrites;
 import dev.troupe.bench.node.Said;
-import dev.troupe.bench.node.Writer;
-import dev.troupe.bench.wire.Frames;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
@@ -17,36 +16,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Writes to the store: the first ones fill it key by key, the later ones replace values here and
  * there. A value begins with the number of its write, so that it can be seen whether a later value
  * was lost. All by one client, whose writes are executed in their order.
  */
-final class StoreBook implements Writer.Book {
+final class StoreBook extends NumberedWrites {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int MOST_LOOKED_AT = 1_000;
 
   private final int keys;
-  private final byte[] filler;
-  private final AtomicLong numbers = new AtomicLong();
-  private final AtomicLong failed = new AtomicLong();
-  private final AtomicReference<String> wrong = new AtomicReference<>();
   private final Map<Integer, Long> lastOf = new ConcurrentHashMap<>();
   private final List<Latencies.Write> writes = new ArrayList<>();
 
   StoreBook(int keys, int valueBytes) {
+    super(valueBytes);
     this.keys = keys;
-    this.filler = new byte[valueBytes];
-    new SplittableRandom(valueBytes).nextBytes(filler); // nothing that compresses well
-  }
-
-  @Override
-  public long number() {
-    return numbers.incrementAndGet();
   }
 
   /** The same: to write a value twice is to write it once. */
@@ -66,9 +53,7 @@ final class StoreBook implements Writer.Book {
 
   @Override
   public byte[] command(long number) {
-    byte[] value = filler.clone();
-    ByteBuffer.wrap(value).putLong(number);
-    return KvCommand.encode(KvOp.SET, name(key(number, keys)), value);
+    return KvCommand.encode(KvOp.SET, name(key(number, keys)), marked(number));
   }
 
   @Override
@@ -86,35 +71,10 @@ final class StoreBook implements Writer.Book {
     }
   }
 
-  @Override
-  public void failed(long number, String why) {
-    failed.incrementAndGet();
-  }
-
-  @Override
-  public void wrong(String what) {
-    wrong.compareAndSet(null, what);
-  }
-
   /** Those that replaced a value and were due not before a moment, in the epoch's microseconds. */
   List<Latencies.Write> writesSince(long micros) {
     synchronized (writes) {
       return writes.stream().filter(write -> write.due() >= micros).toList();
-    }
-  }
-
-  long failed() {
-    return failed.get();
-  }
-
-  /**
-   * Complains of a wrong answer.
-   *
-   * @throws IllegalStateException if there was one
-   */
-  void check() {
-    if (wrong.get() != null) {
-      throw new IllegalStateException(wrong.get());
     }
   }
 
@@ -126,32 +86,20 @@ final class StoreBook implements Writer.Book {
   void settle(int frontPort) throws IOException {
     check();
     try (SocketLink link = SocketLink.to(frontPort, PATIENCE)) {
-      byte[] size = ask(link, KvCommand.encode(KvOp.DBSIZE));
+      byte[] size = link.read(KvCommand.encode(KvOp.DBSIZE));
       if (!Arrays.equals(size, Resp.integer(keys))) {
         throw new IllegalStateException(
             new String(size, StandardCharsets.UTF_8).strip() + " keys, not " + keys);
       }
       for (Map.Entry<Integer, Long> last :
           lastOf.entrySet().stream().limit(MOST_LOOKED_AT).toList()) {
-        long found = number(ask(link, KvCommand.encode(KvOp.GET, name(last.getKey()))));
+        long found = number(link.read(KvCommand.encode(KvOp.GET, name(last.getKey()))));
         if (found < last.getValue() || key(found, keys) != last.getKey()) {
           throw new IllegalStateException(
               "write " + last.getValue() + " was acknowledged, but " + found + " is there");
         }
       }
     }
-  }
-
-  private static byte[] ask(SocketLink link, byte[] query) throws IOException {
-    link.put(Frames.READ, 0, query);
-    link.flush();
-    do {
-      link.await();
-    } while (!link.next());
-    if (link.kind() != Frames.OK) {
-      throw new IllegalStateException("a read failed");
-    }
-    return link.payload();
   }
 
   /** Of the write that a value is of, from the reply that holds it. */

@@ -150,13 +150,7 @@ public final class Stints {
 
   private String known(
       Work work, String system, Function<Stint, OptionalDouble> figure, int digits) {
-    List<Double> known =
-        of(work, system).stream()
-            .map(figure)
-            .filter(OptionalDouble::isPresent)
-            .map(OptionalDouble::getAsDouble)
-            .toList();
-    return known.isEmpty() ? "-" : TextTable.number(Spread.of(known).median(), digits);
+    return Spread.medianOfKnown(of(work, system).stream().map(figure), digits);
   }
 
   /** What the table says in short, for programs: names and values of JSON. */

@@ -42,37 +42,6 @@ public record Entry(
     }
   }
 
-  /** Describes a file of GFS. */
-  public Entry(
-      String path,
-      Kind kind,
-      long length,
-      String modified,
-      String accessed,
-      int permission,
-      String owner,
-      String group,
-      int replication,
-      long chunkSize,
-      String target,
-      List<String> pieces) {
-    this(
-        path,
-        kind,
-        length,
-        modified,
-        accessed,
-        permission,
-        owner,
-        group,
-        replication,
-        chunkSize,
-        target,
-        pieces,
-        null,
-        null);
-  }
-
   /** An extended attribute, with its value in Base64. A field of JSON cannot have every name. */
   public record Xattr(String name, String value) {}
 
@@ -132,7 +101,9 @@ public record Entry(
         replication,
         chunkSize,
         target,
-        pieces);
+        pieces,
+        null,
+        null);
   }
 
   /** A folder's present permission, without the rights that this entry lacks. */
@@ -141,24 +112,14 @@ public record Entry(
   }
 
   public Entry with(Xattr only) {
-    return new Entry(
-        path,
-        kind,
-        length,
-        modified,
-        accessed,
-        permission,
-        owner,
-        group,
-        replication,
-        chunkSize,
-        target,
-        pieces,
-        device,
-        List.of(only));
+    return with(path, target, List.of(only));
   }
 
   Entry at(String newPath, String newTarget) {
+    return with(newPath, newTarget, xattrs);
+  }
+
+  private Entry with(String newPath, String newTarget, List<Xattr> newXattrs) {
     return new Entry(
         newPath,
         kind,
@@ -173,6 +134,6 @@ public record Entry(
         newTarget,
         pieces,
         device,
-        xattrs);
+        newXattrs);
   }
 }

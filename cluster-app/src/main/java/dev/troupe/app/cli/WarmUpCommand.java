@@ -37,6 +37,7 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.child.WarmUp;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -85,9 +86,7 @@ final class WarmUpCommand implements Callable<Integer> {
           return AllServices.start(started, settings);
         };
     Thread node =
-        new Thread(() -> NodeProcess.run(place.configFile(), services, line -> {}), "warm-up");
-    node.setDaemon(true);
-    node.start();
+        Daemons.start("warm-up", () -> NodeProcess.run(place.configFile(), services, line -> {}));
     try {
       StatusClient status = new StatusClient();
       boolean ready =

@@ -2,12 +2,12 @@ package dev.troupe.app.demo;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.OwnThread;
 import dev.troupe.app.Screen;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.Waits;
+import dev.troupe.net.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +50,7 @@ final class WordCount {
 
   /** Returns when all is counted and the killed node is back. */
   void run() {
-    ExecutorService threads = Executors.newCachedThreadPool(OwnThread.daemons("demo"));
+    ExecutorService threads = Executors.newCachedThreadPool(new Daemons("demo"));
     List<CompletableFuture<Void>> work = new ArrayList<>();
     try {
       for (int i = 0; i < CLIENTS; i++) {
@@ -67,7 +67,6 @@ final class WordCount {
       screen.clear();
     }
   }
-
 
   long total() {
     return (long) text.words().size() * rounds;

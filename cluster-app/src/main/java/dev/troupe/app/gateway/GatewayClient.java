@@ -3,13 +3,13 @@ package dev.troupe.app.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.OwnThread;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Waits;
 import dev.troupe.app.ops.client.ServiceClient;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobRefusedException;
+import dev.troupe.net.Daemons;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -78,8 +78,8 @@ public final class GatewayClient {
   private final List<Place> nodes;
   private final String role;
   private final ExecutorService turns =
-      Executors.newFixedThreadPool(AT_ONCE, OwnThread.daemons("troupe-call"));
-  private final ExecutorService threads = Executors.newCachedThreadPool(OwnThread.daemons("troupe-call"));
+      Executors.newFixedThreadPool(AT_ONCE, new Daemons("troupe-call"));
+  private final ExecutorService threads = Executors.newCachedThreadPool(new Daemons("troupe-call"));
 
   /** The last that has answered. */
   private volatile Place current;
@@ -89,7 +89,6 @@ public final class GatewayClient {
     this.role = role;
     this.current = nodes.get(0);
   }
-
 
   /** For a call that does no harm when it runs twice. */
   public CompletionStage<Reply> call(String name, Object... arguments) {

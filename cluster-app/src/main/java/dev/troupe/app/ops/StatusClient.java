@@ -1,8 +1,8 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.OwnThread;
 import dev.troupe.app.ops.client.NodeRoutes;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -36,8 +36,7 @@ public final class StatusClient {
    */
   @InternalApi
   public static final ExecutorService ASKING =
-      Executors.newCachedThreadPool(
-          OwnThread.daemons("troupe-status"));
+      Executors.newCachedThreadPool(new Daemons("troupe-status"));
 
   /**
    * The whole cluster: its nodes on this machine first, then the others that those name, which one

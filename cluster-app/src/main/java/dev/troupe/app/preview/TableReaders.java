@@ -1,6 +1,5 @@
 package dev.troupe.app.preview;
 
-import dev.troupe.app.OwnThread;
 import dev.troupe.app.preview.ReaderProtocol.Answer;
 import dev.troupe.app.preview.ReaderProtocol.Kind;
 import dev.troupe.app.preview.ReaderProtocol.Order;
@@ -10,6 +9,7 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.mapreduce.GfsTree;
 import dev.troupe.mapreduce.task.TemporaryFolder;
 import dev.troupe.mapreduce.task.child.Frames;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.channels.Channels;
@@ -63,7 +63,7 @@ final class TableReaders implements AutoCloseable {
           1,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MOST_WAITING),
-          OwnThread.daemons("troupe-table-reader"));
+          new Daemons("troupe-table-reader"));
 
   /** The limit includes the wait for a turn. */
   TableReaders(Duration limit) {

@@ -1,10 +1,10 @@
 package dev.troupe.app.socket;
 
-import dev.troupe.app.OwnThread;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.child.ClassPath;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.StandardProtocolFamily;
@@ -63,7 +63,12 @@ public final class NodeSocket implements AutoCloseable {
     Stream.of(api.getMethods()).forEach(method -> methods.put(method.toString(), method));
     threads =
         new ThreadPoolExecutor(
-            0, 1 + connections, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), OwnThread.daemons("troupe-command-socket"));
+            0,
+            1 + connections,
+            1,
+            TimeUnit.MINUTES,
+            new SynchronousQueue<>(),
+            new Daemons("troupe-command-socket"));
   }
 
   /**
@@ -130,7 +135,6 @@ public final class NodeSocket implements AutoCloseable {
     }
     threads.execute(() -> accept(server));
   }
-
 
   private void accept(ServerSocketChannel server) {
     try (server) {

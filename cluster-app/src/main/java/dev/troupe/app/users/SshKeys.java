@@ -2,10 +2,9 @@ package dev.troupe.app.users;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ops.TextFiles;
+import dev.troupe.net.Hashes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -38,11 +37,7 @@ public final class SshKeys {
   }
 
   private static String fingerprint(String key) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(Base64.getDecoder().decode(key));
-      return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    byte[] hash = Hashes.named("SHA-256").digest(Base64.getDecoder().decode(key));
+    return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
   }
 }

@@ -66,7 +66,8 @@ class FileSaveTest {
 
   private static Entry entry(String path, Kind kind, String target, String... pieces) {
     String time = Instant.EPOCH.toString();
-    return new Entry(path, kind, 1, time, time, -1, "", "", 1, 1, target, List.of(pieces));
+    return new Entry(
+        path, kind, 1, time, time, -1, "", "", 1, 1, target, List.of(pieces), null, null);
   }
 
   private static Found file(String path, GzipFile.Content content) {

@@ -83,10 +83,10 @@ public final class EventCodec {
           persistenceId + "/" + stored.sequence() + " has unknown format " + version);
     }
     long timestamp = in.getLong();
-    String uuid = string(take(in));
-    String manifest = string(take(in));
-    byte[] about = take(in);
-    Object payload = fromBytes(take(in));
+    String uuid = string(Operation.bytes(in));
+    String manifest = string(Operation.bytes(in));
+    byte[] about = Operation.bytes(in);
+    Object payload = fromBytes(Operation.bytes(in));
     PersistentRepr event =
         PersistentRepr.apply(payload, stored.sequence(), persistenceId, manifest, false, null, uuid)
             .withTimestamp(timestamp);
@@ -137,7 +137,7 @@ public final class EventCodec {
   public Object fromBytes(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     int serializer = in.getInt();
-    String manifest = string(take(in));
+    String manifest = string(Operation.bytes(in));
     byte[] bytes = new byte[in.remaining()];
     in.get(bytes);
     return deserialize(new Serialized(serializer, manifest, bytes));
@@ -145,12 +145,6 @@ public final class EventCodec {
 
   private static void put(ByteBuffer out, byte[] bytes) {
     out.putInt(bytes.length).put(bytes);
-  }
-
-  private static byte[] take(ByteBuffer in) {
-    byte[] bytes = new byte[in.getInt()];
-    in.get(bytes);
-    return bytes;
   }
 
   private static byte[] utf8(String text) {

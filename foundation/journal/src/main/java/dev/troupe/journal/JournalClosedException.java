@@ -7,8 +7,4 @@ public final class JournalClosedException extends JournalException {
   JournalClosedException(String message) {
     super(message);
   }
-
-  JournalClosedException(String message, Throwable cause) {
-    super(message, cause);
-  }
 }

@@ -7,10 +7,6 @@ package dev.troupe.journal;
 public final class JournalFullException extends JournalException {
   private static final long serialVersionUID = 1L;
 
-  JournalFullException(String message) {
-    super(message);
-  }
-
   JournalFullException(String message, Throwable cause) {
     super(message, cause);
   }

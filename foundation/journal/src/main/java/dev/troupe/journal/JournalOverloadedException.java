@@ -10,8 +10,4 @@ public final class JournalOverloadedException extends JournalException {
   JournalOverloadedException(String message) {
     super(message);
   }
-
-  JournalOverloadedException(String message, Throwable cause) {
-    super(message, cause);
-  }
 }

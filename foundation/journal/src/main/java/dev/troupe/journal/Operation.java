@@ -149,7 +149,8 @@ public sealed interface Operation {
     return operations;
   }
 
-  private static byte[] bytes(ByteBuffer from) {
+  /** Reads an array that follows its length. */
+  static byte[] bytes(ByteBuffer from) {
     byte[] bytes = new byte[from.getInt()];
     from.get(bytes);
     return bytes;

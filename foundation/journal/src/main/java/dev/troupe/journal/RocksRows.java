@@ -149,18 +149,26 @@ public abstract class RocksRows {
 
   /** Visits the keys from one to below another, in order, while the visitor says true. */
   public final void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> visitor) {
-    run(
-        rows -> {
-          try (Slice upper = new Slice(to);
-              ReadOptions read = new ReadOptions().setIterateUpperBound(upper).setFillCache(false);
-              RocksIterator at = rows.newIterator(read)) {
-            at.seek(from);
-            while (at.isValid() && visitor.test(at.key(), at.value())) {
-              at.next();
-            }
-            at.status();
-          }
-        });
+    run(rows -> scan(rows, from, to, false, visitor));
+  }
+
+  /** The same in any database. */
+  public static void scan(
+      RocksDB database,
+      byte[] from,
+      byte[] to,
+      boolean fillCache,
+      BiPredicate<byte[], byte[]> visitor)
+      throws RocksDBException {
+    try (Slice upper = new Slice(to);
+        ReadOptions read = new ReadOptions().setIterateUpperBound(upper).setFillCache(fillCache);
+        RocksIterator at = database.newIterator(read)) {
+      at.seek(from);
+      while (at.isValid() && visitor.test(at.key(), at.value())) {
+        at.next();
+      }
+      at.status();
+    }
   }
 
   /** Files that lie within the range go at once, so that a full disk gets room. */

@@ -13,8 +13,4 @@ public final class SequenceConflictException extends JournalException {
   SequenceConflictException(String message) {
     super(message);
   }
-
-  SequenceConflictException(String message, Throwable cause) {
-    super(message, cause);
-  }
 }

@@ -56,7 +56,7 @@ record Snapshot(
     String id = string(head);
     long sequence = head.getLong();
     long timestamp = head.getLong();
-    byte[] about = bytes(head);
+    byte[] about = Operation.bytes(head);
     int serializer = head.getInt();
     String manifest = string(head);
     long length = head.getLong();
@@ -67,13 +67,7 @@ record Snapshot(
         id, sequence, timestamp, about, serializer, manifest, new byte[(int) length]);
   }
 
-  private static byte[] bytes(ByteBuffer in) {
-    byte[] bytes = new byte[in.getInt()];
-    in.get(bytes);
-    return bytes;
-  }
-
   private static String string(ByteBuffer in) {
-    return new String(bytes(in), StandardCharsets.UTF_8);
+    return new String(Operation.bytes(in), StandardCharsets.UTF_8);
   }
 }

@@ -2,10 +2,12 @@ package dev.troupe.net;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
@@ -26,8 +28,14 @@ public abstract class GuardedMaster<C, E, S> extends EventSourcedBehavior<C, E, 
     this.journal = MastersJournal.of(context.getSystem());
   }
 
+  /** With a {@link StashGuard} of the usual size. */
+  protected GuardedMaster(
+      ActorContext<C> context, Class<C> commands, String id, Duration least, Duration most) {
+    this(context, new StashGuard<>(context, commands), id, least, most);
+  }
+
   /** The behavior to spawn. */
-  protected final Behavior<C> guarded() {
+  public final Behavior<C> guarded() {
     return stash.around(this);
   }
 
@@ -52,5 +60,21 @@ public abstract class GuardedMaster<C, E, S> extends EventSourcedBehavior<C, E, 
   @Override
   public Optional<Integer> stashCapacity() {
     return StashGuard.CAPACITY;
+  }
+
+  /** For a state that is stored as a message of its own. */
+  public static <S> SnapshotAdapter<S> snapshots(
+      Function<S, Object> save, Function<Object, S> restore) {
+    return new SnapshotAdapter<>() {
+      @Override
+      public Object toJournal(S state) {
+        return save.apply(state);
+      }
+
+      @Override
+      public S fromJournal(Object snapshot) {
+        return restore.apply(snapshot);
+      }
+    };
   }
 }

@@ -141,13 +141,7 @@ final class VolumeWorld extends SimWorld {
   /** A node's segments start again after any exception, which would hide a bug. */
   private void onStorageFailed(String node) {
     count("storage nodes that a disk has stopped");
-    Duration since = sim.now().minusMillis(3_200); // the longest fault, a pause, and a slow sync
-    invariants.require(
-        sim.happened().stream()
-            .filter(event -> event.at().compareTo(since) > 0)
-            .anyMatch(event -> event.what().contains(" DISK " + node)),
-        "segments fail only with their disk",
-        node);
+    invariants.require(hasHadDiskFault(node), "segments fail only with their disk", node);
   }
 
   private void carry(SimulatedNetwork network, Address to, VolumeMessage message) {

@@ -173,9 +173,16 @@ final class MasterHost implements Peers {
 
   private Behavior<?> begin(Masters.Run run) {
     run.atEnd(() -> onStatus(MasterStatus.RECOVERING));
-    MasterRun own = new MasterRun(run, node.network(), this);
+    MasterRun own = new MasterRun(run, node.network());
     return Master.create(
-        new Setup(settings, own, NodeClock.system(), new SecureRandom(), this::onStatus, own),
+        new Setup(
+            settings,
+            own,
+            NodeClock.system(),
+            new SecureRandom(),
+            this::onStatus,
+            this,
+            run::whenConfirmed),
         standby.get());
   }
 

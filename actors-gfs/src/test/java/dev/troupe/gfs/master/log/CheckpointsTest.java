@@ -90,7 +90,8 @@ class CheckpointsTest {
           world.network().register("client", one -> answers.put(((Answer) one).id(), (Answer) one));
           return node(
               Master.withOwnStandby(
-                  new Setup(SETTINGS, network, network, world.random(), now -> {}, peers),
+                  new Setup(
+                      SETTINGS, network, network, world.random(), now -> {}, peers, Runnable::run),
                   Standby.create(SETTINGS, world.random())));
         });
   }

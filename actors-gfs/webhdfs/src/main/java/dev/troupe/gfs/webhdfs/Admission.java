@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import dev.troupe.gfs.webhdfs.WebHdfsServer.Node;
+import dev.troupe.net.Hashes;
 import dev.troupe.net.port.Authorization;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.net.users.Login;
@@ -12,7 +13,6 @@ import dev.troupe.net.users.Verifier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -50,11 +50,7 @@ final class Admission {
   }
 
   private static byte[] digest(String token) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Hashes.named("SHA-256").digest(token.getBytes(UTF_8));
   }
 
   /** Older browsers give a page's GET away only by its Referer. */

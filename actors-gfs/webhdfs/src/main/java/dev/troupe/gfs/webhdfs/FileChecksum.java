@@ -1,9 +1,9 @@
 package dev.troupe.gfs.webhdfs;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.net.Hashes;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
 import org.apache.pekko.util.ByteString;
@@ -23,21 +23,13 @@ final class FileChecksum {
 
   private final long blockSize;
   private final CRC32C crc = new CRC32C();
-  private final MessageDigest block = md5();
-  private final MessageDigest file = md5();
+  private final MessageDigest block = Hashes.named("MD5");
+  private final MessageDigest file = Hashes.named("MD5");
   private long inBlock;
   private long blocks;
 
   FileChecksum(long blockSize) {
     this.blockSize = blockSize;
-  }
-
-  private static MessageDigest md5() {
-    try {
-      return MessageDigest.getInstance("MD5");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has MD5", e);
-    }
   }
 
   FileChecksum add(ByteString bytes) {

@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.logged.Partitions;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.PlainText;
 import java.math.BigDecimal;
@@ -26,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -170,7 +172,8 @@ class RandomLogsTest {
                   PlainText.json(PartitionValues.texts(table.shape(), table.mapping(), named)))
               .plain();
       assertThat(log.of(Action.of("partitionValues", texts))).isEqualTo(row);
-      files.put(text(random), new LoggedFile("/t", SCALARS, row));
+      files.put(
+          text(random), new LoggedFile("/t", SCALARS, row, ColumnMapping.NONE, Optional.empty()));
     }
     Path side = Files.write(folder.resolve("side"), LoggedFiles.bytes(files));
     Parameters task = new Parameters(Map.of(LoggedFiles.PARAMETER, side.toString()));

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.child;
 
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,7 +42,7 @@ final class AttemptOutput {
   /** Begins to copy, on a thread that also calls {@code onTooMuch} when the limit is passed. */
   static AttemptOutput start(InputStream pipe, Log log, long limit, Runnable onTooMuch) {
     AttemptOutput output = new AttemptOutput(pipe, log, limit);
-    ProcessTaskRunner.daemon(() -> output.poll(onTooMuch), "troupe-task-log").start();
+    Daemons.start("troupe-task-log", () -> output.poll(onTooMuch));
     return output;
   }
 

@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.task.limits.Container;
 import dev.troupe.mapreduce.task.limits.Containers;
 import dev.troupe.mapreduce.task.sandbox.Sandbox;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
@@ -105,7 +106,7 @@ final class ChildProcess {
       group.leader().getOutputStream().close(); // a program that inherits it must not wait for it
       ChildProcess child =
           new ChildProcess(group, container, folder, heap, status, socket, sandbox);
-      ProcessTaskRunner.daemon(child.connection, "troupe-task-start").start();
+      Daemons.start("troupe-task-start", child.connection);
       var unused = group.leader().onExit().thenRun(socket::close);
       return child;
     } catch (IOException e) {

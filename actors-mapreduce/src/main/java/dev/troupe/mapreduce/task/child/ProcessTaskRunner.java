@@ -17,6 +17,7 @@ import dev.troupe.mapreduce.task.limits.Containers;
 import dev.troupe.mapreduce.task.limits.LimitSettings;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.mapreduce.task.sandbox.UntrustedFiles;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -70,11 +71,10 @@ public final class ProcessTaskRunner implements TaskRunner {
   private volatile boolean cold = true;
   private volatile Work lastWork = Work.TEXT;
   private final Map<AttemptId, Attempt> attempts = new ConcurrentHashMap<>();
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(task -> daemon(task, "troupe-task"));
+  private final ExecutorService threads = Executors.newCachedThreadPool(new Daemons("troupe-task"));
   private final ScheduledExecutorService watch =
       new ScheduledThreadPoolExecutor(
-          1, task -> daemon(task, "troupe-task-watch"), new ThreadPoolExecutor.DiscardPolicy());
+          1, new Daemons("troupe-task-watch"), new ThreadPoolExecutor.DiscardPolicy());
 
   /** Null while there is neither an attempt nor a child. Belongs to the thread of the watch. */
   private ScheduledFuture<?> checks;
@@ -158,12 +158,6 @@ public final class ProcessTaskRunner implements TaskRunner {
     } catch (IOException e) {
       LOG.warn("Files of a child JVM are left behind: {}", e.toString());
     }
-  }
-
-  static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
   }
 
   @Override

@@ -22,10 +22,6 @@ public record LoggedFile(
     ColumnMapping mapping,
     Optional<DeletionVector> deleted) {
 
-  public LoggedFile(String table, List<Column> columns, Map<String, Object> partition) {
-    this(table, columns, partition, ColumnMapping.NONE, Optional.empty());
-  }
-
   LoggedFile with(DeletionVector loaded) {
     return new LoggedFile(table, columns, partition, mapping, Optional.of(loaded));
   }

@@ -6,10 +6,13 @@ import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
 import dev.troupe.testkit.sim.SimWorld;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -76,5 +79,18 @@ final class GroupWorld extends SimWorld {
     Cancellable again = sim.every(Duration.ofMillis(300), attempt);
     sim.runUntil(rule, condition, Duration.ofSeconds(20));
     again.cancel();
+  }
+
+  /** Asks at any node until there is an answer; for the quiet end. */
+  String answer(String rule, Function<ActorSystem<?>, CompletionStage<String>> question) {
+    List<String> found = new ArrayList<>();
+    until(
+        rule,
+        () ->
+            on(
+                sim.anyNode(),
+                context -> question.apply(context.getSystem()).thenAccept(found::add)),
+        () -> !found.isEmpty());
+    return found.get(0);
   }
 }

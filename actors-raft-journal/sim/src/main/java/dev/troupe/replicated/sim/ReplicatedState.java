@@ -1,8 +1,6 @@
 package dev.troupe.replicated.sim;
 
 import dev.troupe.replicated.RaftStateStore;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
@@ -29,15 +27,7 @@ abstract class ReplicatedState extends DurableStateBehavior<String, String> {
 
   /** For the quiet end. */
   static String stored(GroupWorld world, String id) {
-    List<String> found = new ArrayList<>();
-    world.until(
-        "a state is read",
-        () ->
-            world.on(
-                world.sim.anyNode(),
-                context -> read(context.getSystem(), id).thenAccept(found::add)),
-        () -> !found.isEmpty());
-    return found.get(0);
+    return world.answer("a state is read", system -> read(system, id));
   }
 
   private static CompletionStage<String> read(ActorSystem<?> system, String id) {

@@ -4,8 +4,6 @@ import dev.troupe.journal.TroupeReadJournal;
 import dev.troupe.replicated.RaftJournal;
 import dev.troupe.replicated.RaftReadJournal;
 import dev.troupe.replicated.RaftSnapshotStore;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
@@ -56,15 +54,7 @@ abstract class ReplicatedText extends EventSourcedBehavior<String, String, Strin
 
   /** The events with this tag, one after the other; for the quiet end. */
   static String tagged(GroupWorld world, String tag) {
-    List<String> found = new ArrayList<>();
-    world.until(
-        "a query ends",
-        () ->
-            world.on(
-                world.sim.anyNode(),
-                context -> byTag(context.getSystem(), tag).thenAccept(found::add)),
-        () -> !found.isEmpty());
-    return found.get(0);
+    return world.answer("a query ends", system -> byTag(system, tag));
   }
 
   private static CompletionStage<String> byTag(ActorSystem<?> system, String tag) {

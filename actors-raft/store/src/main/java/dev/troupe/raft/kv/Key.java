@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A key inside a larger array, with its slot and its hash: set once for each command, so that a
+ * A key inside a larger array, with its table and its hash: set once for each command, so that a
  * look-up copies nothing. The hash is the same on each member and in each JVM, as the order of SCAN
  * comes from it.
  */
@@ -15,7 +15,6 @@ public final class Key {
   private byte[] bytes;
   private int offset;
   private int length;
-  private int slot;
   private int table;
   private int hash;
 
@@ -23,18 +22,13 @@ public final class Key {
     bytes = in;
     offset = at;
     length = count;
-    slot = Slots.of(in, at, count);
-    table = table(Databases.of(in, at, count), slot);
+    table = table(Databases.of(in, at, count), Slots.of(in, at, count));
     hash = hash(in, at, count);
     return this;
   }
 
   public Key set(byte[] whole) {
     return set(whole, 0, whole.length);
-  }
-
-  int slot() {
-    return slot;
   }
 
   /** The index of its table in a store. */

@@ -196,7 +196,9 @@ public final class GfsBackup implements FileService {
             file.replication(),
             file.chunkSize(),
             Entry.targetOf(pieces.isEmpty() ? 0 : liveId(path, file), await(metadata)),
-            pieces.stream().map(Piece::name).toList());
+            pieces.stream().map(Piece::name).toList(),
+            null,
+            null);
     return new Found(file.kind() == FileKind.FOLDER ? quotas.saved(entry) : entry, pieces);
   }
 

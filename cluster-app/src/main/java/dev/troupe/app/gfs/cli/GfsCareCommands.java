@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 final class GfsCareCommands {
   private GfsCareCommands() {}
 
-  private static GfsConnection connection(RemoteFiles files) {
+  static GfsConnection connection(RemoteFiles files) {
     return ((GfsFiles) files).connection();
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.app.gfs.cli;
 
+import static dev.troupe.app.gfs.cli.GfsCareCommands.connection;
+
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.files.FileCommand;
 import dev.troupe.app.files.RemoteFiles;
@@ -22,10 +24,6 @@ import picocli.CommandLine.Parameters;
 /** The commands that only GFS has. */
 final class GfsChunkCommands {
   private GfsChunkCommands() {}
-
-  private static GfsConnection connection(RemoteFiles files) {
-    return ((GfsFiles) files).connection();
-  }
 
   @Command(
       name = "append",

@@ -89,11 +89,7 @@ public final class NonVoterList implements Extension {
   private boolean unsaved;
 
   public NonVoterList(Path data) {
-    this(data, name -> false);
-  }
-
-  NonVoterList(Path data, Predicate<String> holdsKeys) {
-    this(data, holdsKeys, new Audit());
+    this(data, name -> false, new Audit());
   }
 
   private NonVoterList(Path data, Predicate<String> holdsKeys, Audit audit) {

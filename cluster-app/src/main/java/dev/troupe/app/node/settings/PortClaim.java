@@ -24,23 +24,17 @@ import org.slf4j.LoggerFactory;
  * Ten ports in a row for a node without a vote whose file names none. The node binds the last of
  * them, without listening, for as long as it lives. So two nodes that start at the same moment get
  * different ones.
+ *
+ * @param config the node's configuration with these ports
  */
 @InternalApi
-public final class PortClaim implements AutoCloseable {
+public record PortClaim(Config config, Optional<Socket> claim) implements AutoCloseable {
   private static final String PORTS = NodeSettings.SECTION + ".ports.";
   private static final List<NodePort> FIXED =
       List.of(NodePort.REDIS, NodePort.HTTP, NodePort.CLUSTER);
 
   /** Leaves the ports of all voters that {@code up} can make free, also of stopped ones. */
   private static final int BEYOND_VOTERS = Place.PORTS_A_NODE * (NodeSettings.MAX_MEMBERS + 1);
-
-  private final Config config;
-  private final Optional<Socket> claim;
-
-  private PortClaim(Config config, Optional<Socket> claim) {
-    this.config = config;
-    this.claim = claim;
-  }
 
   /** Claims nothing for a voter, nor for a node whose file names a port. */
   public static PortClaim of(Config config, NodeSettings settings) throws IOException {
@@ -109,11 +103,6 @@ public final class PortClaim implements AutoCloseable {
     }
     socket.close();
     return Optional.empty();
-  }
-
-  /** The node's configuration with these ports. */
-  public Config config() {
-    return config;
   }
 
   /** Tells the commands where a node without a vote is. Call it once the log is open. */

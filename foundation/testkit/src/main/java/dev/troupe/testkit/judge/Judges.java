@@ -1,7 +1,10 @@
 package dev.troupe.testkit.judge;
 
 import dev.troupe.testkit.judge.History.Operation;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** What the judges share. */
 final class Judges {
@@ -14,6 +17,18 @@ final class Judges {
         wrong -> {
           throw new AssertionError(wrong);
         });
+  }
+
+  /** What the judge finds wrong with the first key that has anything wrong. */
+  static Optional<String> byKey(
+      History history, String kind, Function<List<Operation>, List<String>> judge) {
+    for (Map.Entry<String, List<Operation>> key : history.allByKey().entrySet()) {
+      List<String> wrong = judge.apply(key.getValue());
+      if (!wrong.isEmpty()) {
+        return Optional.of(kind + " " + key.getKey() + ":\n  " + String.join("\n  ", wrong));
+      }
+    }
+    return Optional.empty();
   }
 
   static String show(Operation operation) {

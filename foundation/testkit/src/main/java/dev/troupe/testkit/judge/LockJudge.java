@@ -60,16 +60,15 @@ public final class LockJudge {
    * @throws IllegalArgumentException if it knows no such operation
    */
   public static Optional<String> violation(History history) {
-    for (Map.Entry<String, List<Operation>> key : history.allByKey().entrySet()) {
-      List<Holding> holdings = holdings(key.getValue());
-      List<String> wrong = new ArrayList<>();
-      judgeExclusion(holdings, wrong);
-      judgeTokens(holdings, wrong);
-      if (!wrong.isEmpty()) {
-        return Optional.of("lock " + key.getKey() + ":\n  " + String.join("\n  ", wrong));
-      }
-    }
-    return Optional.empty();
+    return Judges.byKey(history, "lock", LockJudge::judge);
+  }
+
+  private static List<String> judge(List<Operation> operations) {
+    List<Holding> holdings = holdings(operations);
+    List<String> wrong = new ArrayList<>();
+    judgeExclusion(holdings, wrong);
+    judgeTokens(holdings, wrong);
+    return wrong;
   }
 
   /**

@@ -73,13 +73,7 @@ public final class QueueJudge {
    * @throws IllegalArgumentException if it knows no such operation, or an element is put twice
    */
   public Optional<String> violation(History history) {
-    for (Map.Entry<String, List<Operation>> key : history.allByKey().entrySet()) {
-      List<String> wrong = judge(key.getValue());
-      if (!wrong.isEmpty()) {
-        return Optional.of("queue " + key.getKey() + ":\n  " + String.join("\n  ", wrong));
-      }
-    }
-    return Optional.empty();
+    return Judges.byKey(history, "queue", this::judge);
   }
 
   /**

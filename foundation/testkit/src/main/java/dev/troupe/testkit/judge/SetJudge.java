@@ -60,13 +60,7 @@ public final class SetJudge {
    * @throws IllegalArgumentException if it knows no such operation, or an element is added twice
    */
   public static Optional<String> violation(History history) {
-    for (Map.Entry<String, List<Operation>> key : history.allByKey().entrySet()) {
-      List<String> wrong = judge(key.getValue());
-      if (!wrong.isEmpty()) {
-        return Optional.of("set " + key.getKey() + ":\n  " + String.join("\n  ", wrong));
-      }
-    }
-    return Optional.empty();
+    return Judges.byKey(history, "set", SetJudge::judge);
   }
 
   /**

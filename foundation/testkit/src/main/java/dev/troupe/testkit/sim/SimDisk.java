@@ -6,6 +6,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.pekko.dispatch.Futures;
+import scala.concurrent.Future;
+import scala.concurrent.Promise;
 
 /**
  * A node's disk below its journal and its snapshots. A write is durable when its sync has ended,
@@ -120,14 +124,20 @@ public final class SimDisk {
     return snapshots;
   }
 
-  /**
-   * Writes and syncs.
-   *
-   * @param apply makes the change durable
-   * @param done called as a task of the node, with null or the reason of the failure
-   */
-  void write(Incarnation life, Runnable apply, Consumer<IOException> done) {
-    write(life, List.of(apply), done);
+  /** Writes as a plugin of Pekko's does: the future has the result once the records are synced. */
+  <T> Future<T> store(Incarnation life, List<Runnable> records, T result) {
+    Promise<T> promise = Futures.promise();
+    write(
+        life,
+        records,
+        failure -> {
+          if (failure == null) {
+            promise.success(result);
+          } else {
+            promise.failure(failure);
+          }
+        });
+    return promise.future();
   }
 
   /**
@@ -167,6 +177,21 @@ public final class SimDisk {
   /** Reads: takes a drawn time, never fails. */
   void read(Incarnation life, Runnable done) {
     kernel.after(drawTime(), life, () -> life.execute(done));
+  }
+
+  /** Reads as a plugin of Pekko's does: the future fails if what is found cannot be unpacked. */
+  <T> Future<T> load(Incarnation life, Supplier<T> found) {
+    Promise<T> promise = Futures.promise();
+    read(
+        life,
+        () -> {
+          try {
+            promise.success(found.get());
+          } catch (RuntimeException failure) {
+            promise.failure(failure);
+          }
+        });
+    return promise.future();
   }
 
   private long drawTime() {

@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
 import org.apache.pekko.serialization.SerializationExtension;
 import scala.concurrent.Future;
-import scala.concurrent.Promise;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -43,7 +41,7 @@ public final class SimJournal extends AsyncWriteJournal {
       records.add(
           () -> events.forEach(event -> disk.events().append(write.persistenceId(), event)));
     }
-    return synced(records, List.of());
+    return disk.store(life, records, List.of());
   }
 
   private StoredEvents.Stored stored(PersistentRepr event) {
@@ -54,47 +52,20 @@ public final class SimJournal extends AsyncWriteJournal {
 
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String entity, long toSequenceNr) {
-    return synced(List.of(() -> disk.events().deleteTo(entity, toSequenceNr)), null);
-  }
-
-  private <T> Future<T> synced(List<Runnable> records, T result) {
-    Promise<T> promise = Futures.promise();
-    disk.write(
-        life,
-        records,
-        failure -> {
-          if (failure == null) {
-            promise.success(result);
-          } else {
-            promise.failure(failure);
-          }
-        });
-    return promise.future();
+    return disk.store(life, List.of(() -> disk.events().deleteTo(entity, toSequenceNr)), null);
   }
 
   @Override
   public Future<Void> doAsyncReplayMessages(
       String entity, long from, long to, long max, Consumer<PersistentRepr> replay) {
-    Promise<Void> promise = Futures.promise();
-    disk.read(life, () -> replay(entity, from, to, max, replay, promise));
-    return promise.future();
-  }
-
-  private void replay(
-      String entity,
-      long from,
-      long to,
-      long max,
-      Consumer<PersistentRepr> replay,
-      Promise<Void> promise) {
-    try {
-      disk.events().range(entity, from, to).stream()
-          .limit(max)
-          .forEach(stored -> replay.accept(restored(entity, stored)));
-      promise.success(null);
-    } catch (RuntimeException failure) {
-      promise.failure(failure);
-    }
+    return disk.load(
+        life,
+        () -> {
+          disk.events().range(entity, from, to).stream()
+              .limit(max)
+              .forEach(stored -> replay.accept(restored(entity, stored)));
+          return null;
+        });
   }
 
   private PersistentRepr restored(String entity, StoredEvents.Stored stored) {
@@ -110,8 +81,6 @@ public final class SimJournal extends AsyncWriteJournal {
 
   @Override
   public Future<Long> doAsyncReadHighestSequenceNr(String entity, long from) {
-    Promise<Long> promise = Futures.promise();
-    disk.read(life, () -> promise.success(disk.events().highest(entity)));
-    return promise.future();
+    return disk.load(life, () -> disk.events().highest(entity));
   }
 }

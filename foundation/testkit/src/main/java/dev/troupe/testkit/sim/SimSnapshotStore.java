@@ -1,14 +1,13 @@
 package dev.troupe.testkit.sim;
 
+import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import org.apache.pekko.serialization.SerializationExtension;
 import scala.concurrent.Future;
-import scala.concurrent.Promise;
 
 /**
  * The snapshot store of a simulated node, on its {@link SimDisk}. Made by Pekko, by name; not for
@@ -30,25 +29,11 @@ public final class SimSnapshotStore extends SnapshotStore {
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(
       String entity, SnapshotSelectionCriteria criteria) {
-    Promise<Optional<SelectedSnapshot>> promise = Futures.promise();
-    disk.read(life, () -> load(entity, criteria, promise));
-    return promise.future();
+    return disk.load(life, () -> disk.snapshots().latest(entity, criteria).map(this::restored));
   }
 
-  private void load(
-      String entity,
-      SnapshotSelectionCriteria criteria,
-      Promise<Optional<SelectedSnapshot>> promise) {
-    try {
-      promise.success(
-          disk.snapshots()
-              .latest(entity, criteria)
-              .map(
-                  stored ->
-                      SelectedSnapshot.create(stored.metadata(), wire.unpack(stored.payload()))));
-    } catch (RuntimeException failure) {
-      promise.failure(failure);
-    }
+  private SelectedSnapshot restored(StoredSnapshots.Stored stored) {
+    return SelectedSnapshot.create(stored.metadata(), wire.unpack(stored.payload()));
   }
 
   @Override
@@ -75,17 +60,6 @@ public final class SimSnapshotStore extends SnapshotStore {
   }
 
   private Future<Void> synced(Runnable change) {
-    Promise<Void> promise = Futures.promise();
-    disk.write(
-        life,
-        change,
-        failure -> {
-          if (failure == null) {
-            promise.success(null);
-          } else {
-            promise.failure(failure);
-          }
-        });
-    return promise.future();
+    return disk.store(life, List.of(change), null);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.testkit.sim;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,14 @@ public abstract class SimWorld implements AutoCloseable {
     if (!holds) {
       sim.found(rule, String.valueOf(what));
     }
+  }
+
+  /** Whether a fault has struck the node's disk so lately that a store may still fail of it. */
+  protected final boolean hasHadDiskFault(String node) {
+    Duration since = sim.now().minusMillis(3_200); // the longest fault, a pause, and a slow sync
+    return sim.happened().stream()
+        .filter(event -> event.at().compareTo(since) > 0)
+        .anyMatch(event -> event.what().contains(" DISK " + node));
   }
 
   public final void count(String what) {

@@ -2,6 +2,7 @@ package dev.troupe.testkit.sim;
 
 import java.time.Duration;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What goes wrong in whole runs of a system whose nodes keep files: bad links, a {@link Nemesis}
@@ -26,7 +27,7 @@ public final class UsualFaults {
 
   private UsualFaults(Sim sim) {
     this.nemesis = sim.nemesis(NEMESIS);
-    this.power = sim.events("power", Duration.ofSeconds(3), () -> mayFail(sim));
+    this.power = sim.events("power", Duration.ofSeconds(3), () -> mayFail(sim, stopped));
   }
 
   /** Begins with them. */
@@ -36,7 +37,8 @@ public final class UsualFaults {
   }
 
   /** The power of all nodes; each comes back by itself. */
-  private void mayFail(Sim sim) {
+  @InternalApi
+  public static void mayFail(Sim sim, boolean stopped) {
     if (stopped || sim.random().nextInt(5) > 0) {
       sim.trace("the power stays");
       return;

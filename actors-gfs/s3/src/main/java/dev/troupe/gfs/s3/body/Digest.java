@@ -1,7 +1,7 @@
 package dev.troupe.gfs.s3.body;
 
+import dev.troupe.net.Hashes;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import org.apache.pekko.util.ByteString;
 
@@ -18,11 +18,7 @@ interface Digest {
   /** One of the JDK's hashes. */
   record Hash(MessageDigest hash) implements Digest {
     static Hash named(String name) {
-      try {
-        return new Hash(MessageDigest.getInstance(name));
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException(e);
-      }
+      return new Hash(Hashes.named(name));
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.child.ChildSocket;
 import dev.troupe.mapreduce.task.child.Folders;
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -69,12 +70,7 @@ final class DriverProcess implements DriverNode {
    */
   CompletionStage<DriverCall> start() {
     return CompletableFuture.supplyAsync(
-        this::run,
-        work -> {
-          Thread thread = new Thread(work, "troupe-driver-" + id);
-          thread.setDaemon(true);
-          thread.start();
-        });
+        this::run, work -> Daemons.start("troupe-driver-" + id, work));
   }
 
   void stop() {

@@ -81,15 +81,6 @@ final class Front {
       RedisSettings settings,
       KvSettings limits,
       KvUsage usage,
-      Supplier<Optional<RaftStatus>> status) {
-    this(group, settings, limits, usage, status, () -> false, () -> KvCommand.REVISION);
-  }
-
-  Front(
-      GroupClient group,
-      RedisSettings settings,
-      KvSettings limits,
-      KvUsage usage,
       Supplier<Optional<RaftStatus>> status,
       BooleanSupplier removed,
       IntSupplier revision) {

@@ -26,12 +26,6 @@ final class TurnClient implements GroupClient {
 
   /**
    * @param loop does what it is given behind what is to be done in this turn already
-   */
-  TurnClient(GroupClient group, Executor loop) {
-    this(group, loop, () -> false);
-  }
-
-  /**
    * @param removed true once this node has left the group: then nothing is submitted
    */
   TurnClient(GroupClient group, Executor loop, BooleanSupplier removed) {

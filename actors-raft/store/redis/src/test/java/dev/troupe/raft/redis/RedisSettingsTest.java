@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.users.Users;
+import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import java.time.Duration;
@@ -105,7 +106,9 @@ class RedisSettingsTest {
                 settings,
                 KvSettings.of(Redis.config()),
                 new KvUsage(),
-                Optional::empty),
+                Optional::empty,
+                () -> false,
+                () -> KvCommand.REVISION),
             Redis.config(),
             new Users(),
             () -> RedisServer.ownLoops(settings),

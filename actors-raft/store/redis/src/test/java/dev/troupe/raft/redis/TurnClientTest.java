@@ -38,7 +38,8 @@ class TurnClientTest {
               submissions.add(List.copyOf(calls));
             }
           },
-          loop::add);
+          loop::add,
+          () -> false);
   private final Pipeline one = pipeline();
   private final Pipeline other = pipeline();
 
