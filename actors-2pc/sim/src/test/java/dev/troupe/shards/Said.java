@@ -3,7 +3,6 @@ package dev.troupe.shards;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.CommandException;
-import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.kv.KeyPositions;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;

@@ -24,7 +24,6 @@ final class EverydayCommand extends ReportingCommand {
 
   static final String NAME = "everyday";
 
-
   @Option(
       names = "--beside",
       paramLabel = "COMMIT",

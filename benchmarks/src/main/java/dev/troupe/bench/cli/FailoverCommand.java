@@ -23,7 +23,6 @@ final class FailoverCommand extends ReportingCommand {
   private static final int MAX_KILLS = 1_000;
   private static final int MAX_SECONDS = 3_600;
 
-
   @Option(
       names = "--kills",
       paramLabel = "N",

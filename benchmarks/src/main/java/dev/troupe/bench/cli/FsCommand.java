@@ -32,8 +32,6 @@ final class FsCommand extends ReportingCommand {
   private static final int MOST_FILES = 100_000;
   private static final int MOST_MILLIS = 60_000;
 
-
-
   @Option(
       names = "--megabytes",
       paramLabel = "N",

@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
 final class JournalCommand extends ReportingCommand {
   static final String NAME = "journal";
 
-
   @Option(
       names = "--members",
       paramLabel = "N",

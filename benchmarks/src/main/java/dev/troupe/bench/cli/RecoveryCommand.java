@@ -21,7 +21,6 @@ final class RecoveryCommand extends ReportingCommand {
   private static final int LEAST_HEAP = 128;
   private static final int MAX_HEAP = 64_000;
 
-
   @Option(
       names = "--entries",
       paramLabel = "N",

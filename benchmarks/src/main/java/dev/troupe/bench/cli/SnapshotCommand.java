@@ -27,7 +27,6 @@ final class SnapshotCommand extends ReportingCommand {
   private static final int LEAST_HEAP = 128;
   private static final int MOST_HEAP = 64_000;
 
-
   @Option(
       names = "--state",
       paramLabel = "SIZE",

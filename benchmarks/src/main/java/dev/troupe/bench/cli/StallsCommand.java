@@ -24,8 +24,6 @@ final class StallsCommand extends ReportingCommand {
   private static final int MOST_ELEMENTS = 100_000_000;
   private static final int MOST_SNAPSHOTS = 100;
 
-
-
   @Option(
       names = "--types",
       paramLabel = "TYPE",

@@ -54,8 +54,7 @@ final class AuditCommand extends BaseCommand {
                 since == null ? Instant.EPOCH : time(since, now),
                 until == null ? NEVER : time(until, now),
                 this::print);
-    problems.forEach(
-        why -> err().println("troupe: lines are missing: " + why));
+    problems.forEach(why -> err().println("troupe: lines are missing: " + why));
     err().flush();
     return problems.isEmpty() ? ExitCode.OK : ExitCode.DEGRADED;
   }

@@ -42,7 +42,6 @@ final class DemoCommand extends BaseCommand {
   private static final int MAX_MEGABYTES = 100_000;
   private static final long MEGA = 1_000_000;
 
-
   @Parameters(
       paramLabel = "FILES",
       arity = "0..*",

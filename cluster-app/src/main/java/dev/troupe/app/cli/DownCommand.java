@@ -38,7 +38,6 @@ import picocli.CommandLine.Option;
     })
 final class DownCommand extends BaseCommand {
 
-
   @Mixin private final LocalOptions options;
 
   @Option(

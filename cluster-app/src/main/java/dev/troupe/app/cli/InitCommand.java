@@ -33,7 +33,6 @@ import picocli.CommandLine.ScopeType;
 final class InitCommand extends BaseCommand {
   static final int DAYS = 820;
 
-
   @Parameters(
       arity = "0..*",
       paramLabel = "HOST",
@@ -154,5 +153,4 @@ final class InitCommand extends BaseCommand {
     return "Copy %s to %s, and run there: troupe node --config %s/node.conf"
         .formatted(folder, host, folder.getFileName());
   }
-
 }

@@ -31,7 +31,6 @@ final class LoginCommand extends BaseCommand {
   private static final List<String> FILES =
       List.of(LoginFile.USER, LoginFile.AUTHORITY, LoginFile.KEPT);
 
-
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",

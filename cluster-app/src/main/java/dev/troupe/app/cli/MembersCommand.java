@@ -44,9 +44,6 @@ import picocli.CommandLine.ScopeType;
 final class MembersCommand extends ClusterCommand {
   private static final Duration USUAL_LIMIT = Duration.ofSeconds(30);
 
-
-
-
   @Option(
       names = "--timeout",
       scope = ScopeType.INHERIT,

@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
     })
 final class NodeCommand extends BaseCommand {
 
-
   @Option(
       names = "--config",
       paramLabel = "FILE",
@@ -35,5 +34,4 @@ final class NodeCommand extends BaseCommand {
     NodeProcess.run(config, AllServices::start, this::println);
     return 0;
   }
-
 }

@@ -52,8 +52,7 @@ final class PageCommand extends BaseCommand {
                   .page());
       return ExitCode.OK;
     }
-    try (AdminTunnel tunnel =
-        new AdminTunnel(cluster.places(), port, err()::println)) {
+    try (AdminTunnel tunnel = new AdminTunnel(cluster.places(), port, err()::println)) {
       println("http://" + Place.LOOPBACK + ":" + tunnel.port() + "/");
       if (cluster.remote().orElseThrow().isLogin()) {
         err()
@@ -65,5 +64,4 @@ final class PageCommand extends BaseCommand {
     }
     return ExitCode.OK;
   }
-
 }

@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
     })
 final class StatusCommand extends BaseCommand {
 
-
   @Mixin private final LocalOptions options;
 
   @Option(names = "--json", description = "Print one JSON object and nothing else.")

@@ -61,7 +61,6 @@ final class UpCommand extends BaseCommand {
   /** What a node ends with that was told to: in good order, or by SIGTERM (128 + 15). */
   private static final Set<Integer> TOLD = Set.of(ExitCode.OK, 143);
 
-
   @Mixin private ClusterOptions options;
 
   @Option(
@@ -153,8 +152,7 @@ final class UpCommand extends BaseCommand {
       Duration limit = Duration.ofSeconds(timeoutSeconds);
       if (groups != null) {
         cluster.awaitReady(started, limit);
-        ShardsCommand.grow(
-            new ShardsClient(cluster.file().voters(), limit), groups, err());
+        ShardsCommand.grow(new ShardsClient(cluster.file().voters(), limit), groups, err());
       }
       report(cluster.awaitReady(started, limit), started);
     }

@@ -72,8 +72,7 @@ public record GuestDemo(LocalCluster cluster, Screen screen) {
 
   private JsonNode takeOver(JsonNode before, GuestClient guests, CounterClient client) {
     Place victim = place(before.path("primary").asText());
-    ProcessHandle process =
-        NodeKill.process(victim);
+    ProcessHandle process = NodeKill.process(victim);
     long count = client.awaitMore(ANSWERS_BETWEEN);
     client.takeLongestWait();
     process.destroyForcibly();

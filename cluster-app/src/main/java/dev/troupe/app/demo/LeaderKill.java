@@ -34,8 +34,7 @@ final class LeaderKill {
 
   void run() {
     Place victim = awaitLeader("").place();
-    ProcessHandle process =
-        NodeKill.process(victim);
+    ProcessHandle process = NodeKill.process(victim);
     tally.listenAnew();
     long killed = System.nanoTime();
     process.destroyForcibly();

@@ -73,8 +73,7 @@ final class NodeKill {
    * @param when what the job is at, for the line that tells of it
    */
   private void run(Place victim, String when) {
-    ProcessHandle process =
-        process(victim);
+    ProcessHandle process = process(victim);
     long killed = System.nanoTime();
     process.destroyForcibly();
     screen.line("  SIGKILL to %s (pid %s), %s".formatted(victim.name(), process.pid(), when));
@@ -112,11 +111,11 @@ final class NodeKill {
 
   static ProcessHandle process(Place victim) {
     return LocalCluster.process(victim)
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.FAILED,
-                        victim.name()
-                            + " has ended before the demo could kill it; run the demo again"));
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.FAILED,
+                    victim.name()
+                        + " has ended before the demo could kill it; run the demo again"));
   }
 }

@@ -57,9 +57,7 @@ public abstract class FileCommand extends BaseCommand {
         }
       }
     }
-
   }
-
 
   /** {@code --json} prints this when the changes are durable. */
   public final ObjectNode result = Json.MAPPER.createObjectNode();
@@ -149,7 +147,6 @@ public abstract class FileCommand extends BaseCommand {
           .println(TextTable.encodable(String.format(Locale.ROOT, format, values)));
     }
   }
-
 
   public void summarize(Progress progress) {
     result

@@ -41,8 +41,7 @@ abstract class TableBase extends BaseCommand {
       JobClient client = near == null ? JobClient.of(far) : near;
       work(client, new Tables(new JobStart(client).files()));
       if (json) {
-        out()
-            .println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(result));
+        out().println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(result));
       }
       return ExitCode.OK;
     } catch (GfsException | JobRefusedException | JobFilesException | InvalidJobException e) {

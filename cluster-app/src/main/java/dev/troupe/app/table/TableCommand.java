@@ -28,5 +28,4 @@ public final class TableCommand extends CommandGroup {
   KnownCluster cluster() {
     return cluster.require();
   }
-
 }

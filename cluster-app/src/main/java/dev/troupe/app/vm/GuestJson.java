@@ -67,5 +67,4 @@ final class GuestJson {
   static String state(GuestStatus guest) {
     return guest.state().name().toLowerCase(Locale.ROOT);
   }
-
 }

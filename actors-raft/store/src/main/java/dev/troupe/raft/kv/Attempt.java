@@ -51,6 +51,8 @@ public final class Attempt {
   }
 
   /**
+   * Returns the reply of the body, or undoes its changes if it is refused.
+   *
    * @param memory the bytes that the proposing node can spare
    * @param what names the run in an error
    */

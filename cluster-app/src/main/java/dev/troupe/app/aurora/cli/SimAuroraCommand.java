@@ -13,9 +13,12 @@ import picocli.CommandLine.Command;
     })
 final class SimAuroraCommand extends SimulationCommand {
 
-
   @Override
   public Integer call() throws Exception {
-    return play("./troupe sim aurora", "Transactions on six copies", AuroraSimulation.FAULTS, AuroraSimulation::new);
+    return play(
+        "./troupe sim aurora",
+        "Transactions on six copies",
+        AuroraSimulation.FAULTS,
+        AuroraSimulation::new);
   }
 }

@@ -52,7 +52,6 @@ final class SqlCommand extends ClusterCommand {
   @Option(names = "--replica", description = "Read at a replica, which may lag behind the writer.")
   private boolean replica;
 
-
   @Override
   public Integer call() throws IOException {
     String text = text();
@@ -198,5 +197,4 @@ final class SqlCommand extends ClusterCommand {
   private Screen screen() {
     return new Screen(err(), Progress.isTerminal(), Duration.ofSeconds(2));
   }
-
 }

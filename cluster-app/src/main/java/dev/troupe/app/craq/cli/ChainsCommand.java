@@ -24,8 +24,6 @@ import picocli.CommandLine.Parameters;
 final class ChainsCommand extends ClusterCommand {
   private static final String ROW = "%5s %5s %5s %10s %13s  %s%n";
 
-
-
   @Override
   public Integer call() {
     return show("");

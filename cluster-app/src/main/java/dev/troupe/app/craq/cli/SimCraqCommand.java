@@ -31,7 +31,11 @@ final class SimCraqCommand extends SimulationCommand {
       printReadScaling(out);
       return ExitCode.OK;
     }
-    return play("./troupe sim craq", "Four chains on five nodes", CraqSimulation.FAULTS, CraqSimulation::new);
+    return play(
+        "./troupe sim craq",
+        "Four chains on five nodes",
+        CraqSimulation.FAULTS,
+        CraqSimulation::new);
   }
 
   private static void printReadScaling(PrintWriter out) {

@@ -30,6 +30,10 @@ final class SimFrangipaniCommand extends SimulationCommand {
           VfsSimulation::new,
           out());
     }
-    return play("./troupe sim frangipani", "Frangipani with 3 workstations and 3 or 4 servers", FrangipaniSimulation.FAULTS, FrangipaniSimulation::new);
+    return play(
+        "./troupe sim frangipani",
+        "Frangipani with 3 workstations and 3 or 4 servers",
+        FrangipaniSimulation.FAULTS,
+        FrangipaniSimulation::new);
   }
 }

@@ -25,8 +25,6 @@ final class SimGfsCommand extends SimulationCommand {
   private static final List<Integer> SERVERS_OF_FIGURES = List.of(10, 30, 100, 300, 1_000);
   private static final int CHUNKS_FOR_EACH_SERVER = 500;
 
-
-
   @Option(
       names = "--nodes",
       paramLabel = "N",
@@ -75,21 +73,30 @@ final class SimGfsCommand extends SimulationCommand {
     } catch (IllegalArgumentException outOfBounds) {
       throw CommandFailure.usage("--nodes " + outOfBounds.getMessage());
     }
-    return play("./troupe sim gfs" + (nodes == null ? "" : " --nodes " + nodes), "GFS with a master, %s chunkservers and %s users".formatted(servers, users), GfsSimulation.FAULTS, replay -> new GfsSimulation(replay).withNodes(servers));
+    return play(
+        "./troupe sim gfs" + (nodes == null ? "" : " --nodes " + nodes),
+        "GFS with a master, %s chunkservers and %s users".formatted(servers, users),
+        GfsSimulation.FAULTS,
+        replay -> new GfsSimulation(replay).withNodes(servers));
   }
 
   private int runObjects() throws Exception {
     if (nodes != null) {
       throw CommandFailure.usage("--objects takes no --nodes");
     }
-    return play("./troupe sim gfs --objects", "Objects on GFS", ObjectSimulation.FAULTS, ObjectSimulation::new);
+    return play(
+        "./troupe sim gfs --objects",
+        "Objects on GFS",
+        ObjectSimulation.FAULTS,
+        ObjectSimulation::new);
   }
 
   private int runQuotas() throws Exception {
     if (nodes != null || objects) {
       throw CommandFailure.usage("--quotas takes neither --nodes nor --objects");
     }
-    return play("./troupe sim gfs --quotas", "Quotas of GFS", QuotaSimulation.FAULTS, QuotaSimulation::new);
+    return play(
+        "./troupe sim gfs --quotas", "Quotas of GFS", QuotaSimulation.FAULTS, QuotaSimulation::new);
   }
 
   private void runLarge() {
@@ -98,22 +105,21 @@ final class SimGfsCommand extends SimulationCommand {
       throw CommandFailure.usage("with --large, --nodes is a multiple of 5 from 10 to 1000");
     }
     LargeCluster.Size size = new LargeCluster.Size(servers, servers * 10_000);
-    line("%,d chunks on %,d modelled chunkservers. The master's work takes as long as on this"
+    line(
+        "%,d chunks on %,d modelled chunkservers. The master's work takes as long as on this"
             + " machine's processor; all else is in virtual time.",
-        size.chunks(),
-        size.servers());
+        size.chunks(), size.servers());
     LargeCluster.Result result = LargeCluster.run(size, true, text -> line("%s", text));
-    line("All have registered %.1f s after the takeover, though %,d parts were lost.",
-        seconds(result.registration()),
-        result.lostParts());
-    line("The %,d replicas of the lost chunkserver were made anew in %.1f s, at most %d at a time"
+    line(
+        "All have registered %.1f s after the takeover, though %,d parts were lost.",
+        seconds(result.registration()), result.lostParts());
+    line(
+        "The %,d replicas of the lost chunkserver were made anew in %.1f s, at most %d at a time"
             + " on a chunkserver.",
-        result.copies(),
-        seconds(result.repair()),
-        result.mostCopies());
-    line("The master's longest step took %d ms, and %,d MB of heap were in use.",
-        result.longestStep().toMillis(),
-        result.heapBytes() / 1_000_000);
+        result.copies(), seconds(result.repair()), result.mostCopies());
+    line(
+        "The master's longest step took %d ms, and %,d MB of heap were in use.",
+        result.longestStep().toMillis(), result.heapBytes() / 1_000_000);
   }
 
   private void runFigures() {
@@ -131,5 +137,4 @@ final class SimGfsCommand extends SimulationCommand {
   private static double seconds(Duration time) {
     return time.toMillis() / 1e3;
   }
-
 }

@@ -17,6 +17,10 @@ final class SimSingletonCommand extends SimulationCommand {
 
   @Override
   public Integer call() throws Exception {
-    return play("./troupe sim singleton", "Journal, singleton and lease on three members and a client", SingletonSimulation.FAULTS, SingletonSimulation::new);
+    return play(
+        "./troupe sim singleton",
+        "Journal, singleton and lease on three members and a client",
+        SingletonSimulation.FAULTS,
+        SingletonSimulation::new);
   }
 }

@@ -32,7 +32,6 @@ import picocli.CommandLine.Mixin;
 @InternalApi
 public final class KvCommand extends CommandGroup {
 
-
   @Mixin private final StoreOptions options;
 
   KvCommand() {
@@ -46,5 +45,4 @@ public final class KvCommand extends CommandGroup {
   StoreOptions options() {
     return options;
   }
-
 }

@@ -37,7 +37,6 @@ import picocli.CommandLine.ScopeType;
 @InternalApi
 public final class ShardsCommand extends ClusterCommand {
 
-
   @Option(
       names = "--timeout",
       scope = ScopeType.INHERIT,

@@ -21,8 +21,6 @@ final class SimRaftCommand extends SimulationCommand {
 
   private final BiFunction<RunSettings, String, RaftSimulation> simulations;
 
-
-
   @Option(
       names = "--nodes",
       paramLabel = "N",

@@ -18,7 +18,6 @@ import picocli.CommandLine.ParentCommand;
 /** What all commands of MapReduce do: connect, speak, print. */
 abstract class MrBase extends BaseCommand {
 
-
   @ParentCommand MrCommand mr;
 
   @Option(names = "--json", description = "Print one JSON object and nothing else.")
@@ -43,8 +42,6 @@ abstract class MrBase extends BaseCommand {
   }
 
   abstract int speak(MapReduceConnection connection) throws IOException, InterruptedException;
-
-
 
   void print(JsonNode object) throws IOException {
     out().println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(object));

@@ -44,7 +44,6 @@ public class MrCommand extends CommandGroup {
       })
   public static final class All extends MrCommand {}
 
-
   @Mixin private final LocalOptions cluster = new LocalOptions();
 
   MapReduceConnection connect() {
@@ -54,5 +53,4 @@ public class MrCommand extends CommandGroup {
   Optional<JobClient> throughNode() {
     return JobClient.throughNode(cluster.require());
   }
-
 }

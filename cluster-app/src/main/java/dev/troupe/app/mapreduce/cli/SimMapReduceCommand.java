@@ -23,8 +23,6 @@ final class SimMapReduceCommand extends SimulationCommand {
 
   private static final int WORKERS_OF_FIGURES = 20;
 
-
-
   @Option(
       names = "--nodes",
       paramLabel = "N",
@@ -70,39 +68,34 @@ final class SimMapReduceCommand extends SimulationCommand {
 
   private void runLarge() {
     LargeJob.Size size = LargeJob.Size.PAPER;
-    line("%,d map tasks and %,d reduce tasks on %,d modelled workers, in virtual time.",
-        size.maps(),
-        size.reduces(),
-        size.workers());
+    line(
+        "%,d map tasks and %,d reduce tasks on %,d modelled workers, in virtual time.",
+        size.maps(), size.reduces(), size.workers());
     long begin = System.nanoTime();
     LargeJob.Result result = LargeJob.run(size, progress -> line("%s", progress));
-    line("Done in %d virtual seconds with %,d attempts; the run took %d s for %,d reports.",
+    line(
+        "Done in %d virtual seconds with %,d attempts; the run took %d s for %,d reports.",
         result.virtual().toSeconds(),
         result.attempts(),
         Duration.ofNanos(System.nanoTime() - begin).toSeconds(),
         result.reports());
-    line("At most %d MB of heap were in use, and the largest message had %d KB.",
-        result.heapBytes() / 1_000_000,
-        result.messageBytes() / 1_000);
+    line(
+        "At most %d MB of heap were in use, and the largest message had %d KB.",
+        result.heapBytes() / 1_000_000, result.messageBytes() / 1_000);
   }
 
   private void runFigures() throws IOException {
-    line("A job on %d workers, in virtual time. The slow worker takes %d times as long.",
-        WORKERS_OF_FIGURES,
-        PaperFigures.SLOWER);
-    line("%-34s %7s %7s %6s %9s %8s",
-        "case",
-        "seconds",
-        "longer",
-        "tasks",
-        "attempts",
-        "fetches");
+    line(
+        "A job on %d workers, in virtual time. The slow worker takes %d times as long.",
+        WORKERS_OF_FIGURES, PaperFigures.SLOWER);
+    line("%-34s %7s %7s %6s %9s %8s", "case", "seconds", "longer", "tasks", "attempts", "fetches");
     double normal = 0;
     for (PaperFigures.Case which : PaperFigures.Case.values()) {
       PaperFigures.Result result = PaperFigures.run(which, WORKERS_OF_FIGURES);
       double seconds = result.time().toMillis() / 1e3;
       normal = which == PaperFigures.Case.NORMAL ? seconds : normal;
-      line("%-34s %7.1f %6.0f%% %6d %9d %8d",
+      line(
+          "%-34s %7.1f %6.0f%% %6d %9d %8d",
           which.text(),
           seconds,
           100 * (seconds / normal - 1),
@@ -111,5 +104,4 @@ final class SimMapReduceCommand extends SimulationCommand {
           result.fetches());
     }
   }
-
 }

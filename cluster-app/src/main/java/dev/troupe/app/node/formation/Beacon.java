@@ -27,7 +27,6 @@ public record Beacon(
     cluster = Collections.unmodifiableSortedSet(new TreeSet<>(cluster));
   }
 
-
   boolean isInCluster() {
     return cluster.contains(from);
   }

@@ -13,6 +13,7 @@ import dev.troupe.app.node.services.RunningNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,7 +56,7 @@ record NodeStatuses(RunningNode node) {
   }
 
   private ObjectNode json(SortedMap<String, Named> named, SortedMap<String, JsonNode> answers) {
-    SortedMap<String, Named> silent = new TreeMap<>(named);
+    NavigableMap<String, Named> silent = new TreeMap<>(named);
     if (!node.settings().votes()) {
       NamedNodes.inStatuses(answers.values()).forEach(silent::putIfAbsent);
     }

@@ -291,7 +291,6 @@ final class PageRoutes {
     return new NoSuchElementException("the page has no such part");
   }
 
-
   private static <T> CompletableFuture<T> now(T value) {
     return CompletableFuture.completedFuture(value);
   }

@@ -17,6 +17,7 @@ final class SimTxCommand extends SimulationCommand {
 
   @Override
   public Integer call() throws Exception {
-    return play("./troupe sim tx", "Transactions on three nodes", TxSimulation.FAULTS, TxSimulation::new);
+    return play(
+        "./troupe sim tx", "Transactions on three nodes", TxSimulation.FAULTS, TxSimulation::new);
   }
 }

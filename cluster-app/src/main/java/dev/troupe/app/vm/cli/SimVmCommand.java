@@ -13,9 +13,9 @@ import picocli.CommandLine.Command;
     })
 final class SimVmCommand extends SimulationCommand {
 
-
   @Override
   public Integer call() throws Exception {
-    return play("./troupe sim vm", "A guest with its backup", VmSimulation.FAULTS, VmSimulation::new);
+    return play(
+        "./troupe sim vm", "A guest with its backup", VmSimulation.FAULTS, VmSimulation::new);
   }
 }

@@ -38,8 +38,6 @@ final class VmCommand extends ClusterCommand {
   private static final String NAME = "The guest's name.";
   private static final Duration POLL = Duration.ofMillis(250);
 
-
-
   @Option(
       names = "--timeout",
       scope = ScopeType.INHERIT,
@@ -130,8 +128,7 @@ final class VmCommand extends ClusterCommand {
     do {
       JsonNode log = client.logs(name, from);
       if (log.path("skipped").asLong() > 0 && !json) {
-        err()
-            .println("(" + log.path("skipped") + " bytes are no longer kept)");
+        err().println("(" + log.path("skipped") + " bytes are no longer kept)");
       }
       print(log, log.path("text").asText());
       from = log.path("next").asLong();
@@ -202,5 +199,4 @@ final class VmCommand extends ClusterCommand {
   private int describe(JsonNode guest) {
     return print(guest, GuestText.describe(guest));
   }
-
 }

@@ -16,6 +16,10 @@ final class SimZooKeeperCommand extends SimulationCommand {
 
   @Override
   public Integer call() throws Exception {
-    return play("./troupe sim zookeeper", "ZooKeeper with 3 or 5 members and 7 clients", ZooKeeperSimulation.FAULTS, ZooKeeperSimulation::new);
+    return play(
+        "./troupe sim zookeeper",
+        "ZooKeeper with 3 or 5 members and 7 clients",
+        ZooKeeperSimulation.FAULTS,
+        ZooKeeperSimulation::new);
   }
 }

@@ -66,7 +66,6 @@ abstract class ZkBase extends BaseCommand {
     }
   }
 
-
   /** Standard error, for progress and notes. */
   final Screen screen() {
     return new Screen(err(), Progress.isTerminal(), Duration.ofSeconds(2));

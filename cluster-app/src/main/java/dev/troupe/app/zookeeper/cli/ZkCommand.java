@@ -198,5 +198,4 @@ public final class ZkCommand extends CommandGroup {
     }
     return list;
   }
-
 }
