@@ -360,6 +360,9 @@ final class RaftWorld implements AutoCloseable {
         "every call has ended",
         () -> calls.stream().allMatch(call -> call.isDone() || call.died()),
         Duration.ofSeconds(10));
+    if (properties.terms() == 0) { // the faults have kept anybody from winning an election
+      sim.runUntil("somebody leads", () -> properties.terms() > 0, Duration.ofSeconds(30));
+    }
     Map<String, String> values = eventually(keys);
     values.forEach(new CallJudge(sim, calls)::judge);
     new Agreement(sim, properties)

@@ -28,6 +28,17 @@ final class MutantProbe {
           seed,
           new RaftMembershipTest()::agreesWhileMembersChangeUnderTheNemesis);
       simulate("the standard run", seed, STANDARD_RUN::run);
+      if (seed <= 3) {
+        RaftMembershipTest scenes = new RaftMembershipTest();
+        simulate(
+            "a stalling learner",
+            seed,
+            scenes::aLearnerThatStallsAgainAndAgainGetsNoVote_thesis_4_2_1);
+        simulate(
+            "a pausing follower",
+            seed,
+            scenes::besideADeadVoterAFollowersPauseCostsNoElection_thesis_6_2);
+      }
       if (seed <= seeds / 4) {
         simulate("the standard run", SeededParts.FIRST_SEED + seed, STANDARD_RUN::run);
         simulate(

@@ -30,6 +30,11 @@ class RaftSimulationTest {
     }
   }
 
+  @Test
+  void aGroupThatElectsNobodyUnderTheFaultsAgreesAfterThem() {
+    agreesThroughCrashesCutsAndLoss(101);
+  }
+
   private static void trouble(RaftWorld world) {
     world
         .sim
