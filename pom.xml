@@ -6,7 +6,7 @@
 
   <groupId>dev.troupe</groupId>
   <artifactId>troupe</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Troupe</name>
   <description>The classics of distributed systems, built on typed actors</description>
@@ -69,6 +69,8 @@
   </modules>
 
   <properties>
+    <!-- Troupe's version: docs/reference/releases.md. -->
+    <revision>0.6.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -178,7 +180,7 @@
     <deploy-plugin.version>3.2.0</deploy-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
-    <flatten-plugin.version>1.8.0</flatten-plugin.version>   <!-- the BOM without its parent; the last that runs on Maven 3.8 -->
+    <flatten-plugin.version>1.8.0</flatten-plugin.version>   <!-- installed POMs with the plain version, the BOM without its parent; the last that runs on Maven 3.8 -->
     <assembly-plugin.version>3.8.0</assembly-plugin.version> <!-- the archive -->
     <antrun-plugin.version>3.1.0</antrun-plugin.version>     <!-- takes other platforms' native code out of jars, and internal types out of Javadoc -->
     <exec-plugin.version>3.6.4</exec-plugin.version>         <!-- makes a guest of VM FT from WebAssembly text -->
@@ -1132,6 +1134,28 @@
             <goals>
               <goal>jar</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Maven 3 would install the POMs with ${revision} in them, which no other build can resolve. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>${flatten-plugin.version}</version>
+        <configuration>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <updatePomFile>true</updatePomFile>
+        </configuration>
+        <executions>
+          <execution>
+            <id>plain-version</id>
+            <phase>install</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.troupe</groupId>
     <artifactId>troupe</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>troupe-bom</artifactId>
@@ -271,8 +271,11 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>${flatten-plugin.version}</version>
         <executions>
+          <execution>
+            <id>plain-version</id>
+            <phase>none</phase>
+          </execution>
           <execution>
             <id>without-parent</id>
             <phase>package</phase>
@@ -280,8 +283,6 @@
               <goal>flatten</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <updatePomFile>true</updatePomFile>
               <pomElements>
                 <description>keep</description>
                 <dependencyManagement>extended_interpolate</dependencyManagement>

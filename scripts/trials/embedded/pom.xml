@@ -14,7 +14,7 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>troupe-bom</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.6.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
