@@ -14,11 +14,12 @@ public final class DuckDbJobs {
       sql.execute("SET temp_directory = " + quoted(args[0] + "/spill"));
       Requests.serve(
           (kind, input, output) -> {
-            Queries.Query query = Queries.ALL.get(kind);
-            for (String table : query.tables()) {
+            Queries.Query query = Queries.of(kind);
+            for (String table : Queries.toOpen(kind, input)) {
               String files = quoted(input + "/" + table + "/*.parquet");
               sql.execute("CREATE OR REPLACE VIEW " + table + " AS FROM " + files);
             }
+            Files.createDirectories(Path.of(output).getParent());
             // A file for each thread is faster, but loses the order.
             String target =
                 query.isOrdered()

@@ -1,3 +1,5 @@
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -66,6 +68,9 @@ final class Queries {
       LIMIT 20
       """;
 
+  /** The input that each table's view shows. */
+  private static final Map<String, String> OPENED = new HashMap<>();
+
   /** By the name of their {@code JobKind}. */
   static final Map<String, Query> ALL =
       Map.of(
@@ -77,4 +82,21 @@ final class Queries {
           "Q10", new Query(List.of("customer", "orders", "lineitem", "nation"), Q10));
 
   private Queries() {}
+
+  /** The query of a request: a work's name, or tables with commas, a colon and SQL. */
+  static Query of(String request) {
+    String[] parts = request.split(":", 2);
+    return parts.length == 1 ? ALL.get(request) : new Query(List.of(parts[0].split(",")), parts[1]);
+  }
+
+  /** The tables to open for a request. An analyst opens each once, and a work all its own. */
+  static List<String> toOpen(String request, String input) {
+    List<String> tables = new ArrayList<>();
+    for (String table : of(request).tables()) {
+      if (!input.equals(OPENED.put(table, input)) || ALL.containsKey(request)) {
+        tables.add(table);
+      }
+    }
+    return tables;
+  }
 }

@@ -32,7 +32,7 @@ public final class SparkJobs {
       Requests.serve(
           (kind, input, output) -> {
             boolean sort = kind.equals("SORT");
-            if (Queries.ALL.containsKey(kind)) {
+            if (Queries.of(kind) != null) {
               SparkTables.result(spark, args[2].equals("sql"), kind, input).write().parquet(output);
             } else if (args[2].equals("rdd")) {
               withRdds(sort, context.textFile(input), reducers).saveAsTextFile(output);

@@ -16,8 +16,8 @@ final class SparkTables {
   private SparkTables() {}
 
   static Dataset<?> result(SparkSession spark, boolean sql, String kind, String input) {
-    Queries.Query query = Queries.ALL.get(kind);
-    for (String table : query.tables()) {
+    Queries.Query query = Queries.of(kind);
+    for (String table : Queries.toOpen(kind, input)) {
       spark.read().parquet(input + "/" + table).createOrReplaceTempView(table);
     }
     if (sql) {

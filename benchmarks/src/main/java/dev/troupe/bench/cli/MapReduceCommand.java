@@ -1,10 +1,13 @@
 package dev.troupe.bench.cli;
 
+import dev.troupe.bench.everyday.Checkout;
 import dev.troupe.bench.mapreduce.JobKind;
 import dev.troupe.bench.mapreduce.JobSystem;
 import dev.troupe.bench.mapreduce.JobTimes;
 import dev.troupe.bench.mapreduce.MapReduceBench;
 import dev.troupe.bench.mapreduce.MapReducePlan;
+import dev.troupe.bench.mapreduce.Method;
+import dev.troupe.bench.mapreduce.Method.Figure;
 import dev.troupe.bench.mapreduce.OneThread;
 import dev.troupe.bench.mapreduce.PeerJobs;
 import dev.troupe.bench.mapreduce.TroupeJobs;
@@ -14,6 +17,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +43,7 @@ final class MapReduceCommand extends ReportingCommand {
   private static final int MEGABYTE = 1_000_000;
   private static final int MOST_MEGABYTES = 10_000;
   private static final int MOST_NODES = 9;
+  private static final int SPARE_RUNS = 7;
 
   @Mixin private Profiling profiling;
   @Mixin private RoundTripOption roundTrip;
@@ -73,8 +79,53 @@ final class MapReduceCommand extends ReportingCommand {
       names = "--runs",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Runs, each with all systems started anew (default: ${DEFAULT-VALUE}).")
+      description = "Jobs of which a median is taken (default: ${DEFAULT-VALUE}).")
   private int runs;
+
+  @Option(
+      names = "--figures",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Any of ${COMPLETION-CANDIDATES} (default: all; with --round-trip, rested).")
+  private Set<Figure> figures;
+
+  @Option(
+      names = "--most-runs",
+      paramLabel = "N",
+      description = "Jobs after the first in which a system must get steady (default: --runs + 7).")
+  private Integer mostRuns;
+
+  @Option(
+      names = "--inputs",
+      paramLabel = "FOLDER",
+      description = "Keep the generated inputs here, and use those that are there.")
+  private Path inputs;
+
+  @Option(
+      names = "--beside",
+      paramLabel = "COMMIT",
+      description = "Also measure this commit, which is built once, or this folder of a checkout.")
+  private String beside;
+
+  @Option(
+      names = "--beside-nodes",
+      paramLabel = "N",
+      split = ",",
+      defaultValue = "1",
+      description = "The sizes of its clusters (default: ${DEFAULT-VALUE}).")
+  private Set<Integer> besideNodes;
+
+  @Option(
+      names = "-D",
+      paramLabel = "NAME=VALUE",
+      description = "A parameter of this checkout's jobs.")
+  private final Map<String, String> parameters = new LinkedHashMap<>();
+
+  @Option(
+      names = "--setting",
+      paramLabel = "NAME=VALUE",
+      description = "A line of troupe.conf for this checkout's nodes.")
+  private final List<String> settings = new ArrayList<>();
 
   @Option(
       names = "--works",
@@ -108,6 +159,12 @@ final class MapReduceCommand extends ReportingCommand {
   @Override
   public Integer call() throws Exception {
     systems = roundTrip.among(systems, TroupeJobs.NAME);
+    if (figures == null) {
+      figures = roundTrip.isGiven() ? EnumSet.of(Figure.RESTED) : EnumSet.allOf(Figure.class);
+    }
+    if (mostRuns == null) {
+      mostRuns = runs + SPARE_RUNS;
+    }
     check();
     if (generated != null) {
       TpchTables.write(generated, lineItems);
@@ -119,19 +176,22 @@ final class MapReduceCommand extends ReportingCommand {
             (long) megabytes * MEGABYTE,
             rows,
             lineItems,
-            !cold,
-            runs,
+            new Method(figures, !cold, runs, mostRuns),
+            inputs == null ? reporting.data(NAME) : inputs.toAbsolutePath(),
             reporting.data(NAME));
     List<JobSystem> measured = prepare(plan);
     Profiler profiler = profiling.profiler(NAME, reporting);
     reporting.begin(roundTrip);
     Map<String, String> versions = reporting.introduce(measured);
-    JobTimes times = new MapReduceBench(plan, measured, profiler, reporting::progress).run();
-    Map<String, Object> figures = plan.figures();
-    figures.put("systems", versions);
-    roundTrip.addTo(figures);
-    reporting.end(
-        NAME, times.table() + profiler.report(), figures, times.summary(), times.samples());
+    Map<String, Object> told = plan.figures();
+    told.putAll(Map.of("systems", versions, "parameters", parameters, "settings", settings));
+    roundTrip.addTo(told);
+    JobTimes times =
+        new MapReduceBench(plan, measured, profiler, reporting::progress)
+            .run(
+                some ->
+                    reporting.partial(NAME, some.table(), told, some.summary(), some.samples()));
+    reporting.end(NAME, times.table() + profiler.report(), told, times.summary(), times.samples());
     return 0;
   }
 
@@ -144,6 +204,14 @@ final class MapReduceCommand extends ReportingCommand {
     }
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     nodes.forEach(count -> reporting.within("--nodes", count, 1, MOST_NODES));
+    besideNodes.forEach(count -> reporting.within("--beside-nodes", count, 1, MOST_NODES));
+    reporting.within("--most-runs", mostRuns, runs, Bounds.MAX_RUNS + SPARE_RUNS);
+    boolean onlyRested = figures.equals(Set.of(Figure.RESTED));
+    if (roundTrip.isGiven() && !onlyRested) {
+      throw mistake("--round-trip cannot restart its nodes, so it takes only --figures rested");
+    } else if (onlyRested && works.contains(JobKind.HOUR)) {
+      throw mistake("the hour has no rests, so it needs --figures first or steady");
+    }
     Set<String> unknown = new LinkedHashSet<>(systems);
     unknown.removeAll(List.of(SYSTEMS.split(",")));
     if (!unknown.isEmpty()) {
@@ -153,20 +221,7 @@ final class MapReduceCommand extends ReportingCommand {
 
   private List<JobSystem> prepare(MapReducePlan plan) throws IOException, InterruptedException {
     Path programs = reporting.programs(NAME);
-    List<JobSystem> measured = new ArrayList<>();
-    if (systems.contains(TroupeJobs.NAME) || systems.contains(TroupeJobs.HAND_WRITTEN)) {
-      for (int count : nodes) {
-        TroupeJobs troupe = TroupeJobs.asDelivered(roundTrip.deployment(), count, programs);
-        if (systems.contains(TroupeJobs.NAME)) {
-          measured.add(troupe);
-        }
-        TroupeJobs handWritten = troupe.withHandWritten();
-        if (systems.contains(TroupeJobs.HAND_WRITTEN)
-            && works.stream().anyMatch(handWritten::does)) {
-          measured.add(handWritten);
-        }
-      }
-    }
+    List<JobSystem> measured = troupes(programs);
     for (PeerJobs.Kind peer : PeerJobs.Kind.values()) {
       if (systems.contains(peer.toString()) && works.stream().anyMatch(peer::does)) {
         measured.add(PeerJobs.prepare(peer, programs, reporting::progress));
@@ -176,5 +231,37 @@ final class MapReduceCommand extends ReportingCommand {
       measured.add(new OneThread(plan.bytes()));
     }
     return measured;
+  }
+
+  private List<JobSystem> troupes(Path programs) throws IOException, InterruptedException {
+    List<JobSystem> measured = new ArrayList<>();
+    if (beside == null && systems.stream().noneMatch(name -> name.startsWith(TroupeJobs.NAME))) {
+      return measured;
+    }
+    TroupeJobs troupe =
+        TroupeJobs.of(
+            roundTrip.deployment(), new TroupeJobs.Tuning(parameters, settings), programs);
+    for (int count : nodes) {
+      if (systems.contains(TroupeJobs.NAME)) {
+        measured.add(troupe.on(count));
+      }
+      TroupeJobs handWritten = troupe.on(count).withHandWritten();
+      if (systems.contains(TroupeJobs.HAND_WRITTEN) && works.stream().anyMatch(handWritten::does)) {
+        measured.add(handWritten);
+      }
+    }
+    if (beside != null) {
+      TroupeJobs other = troupe.beside(otherLauncher(programs));
+      besideNodes.forEach(count -> measured.add(other.on(count)));
+    }
+    return measured;
+  }
+
+  private Path otherLauncher(Path programs) throws InterruptedException {
+    try {
+      return new Checkout(TroupeJobs.NAME, Launcher.path(spec)).other(beside, programs).launcher();
+    } catch (IOException e) {
+      throw mistake("--beside needs a commit or a checkout: " + e.getMessage());
+    }
   }
 }

@@ -8,6 +8,8 @@ import dev.troupe.bench.result.Report;
 import dev.troupe.bench.result.Transport;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -105,6 +107,26 @@ final class Reporting {
     err.flush();
   }
 
+  /** Keeps what is known so far in two files, which {@link #end} deletes. */
+  void partial(
+      String benchmark,
+      String table,
+      Map<String, Object> plan,
+      Map<String, Object> summary,
+      List<Map<String, Object>> samples) {
+    try {
+      new Figures(benchmark, machine, plan, summary, samples)
+          .writeTo(partial(benchmark, "json"), Instant.now().truncatedTo(ChronoUnit.SECONDS));
+      Files.writeString(partial(benchmark, "txt"), table + "\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Path partial(String benchmark, String extension) {
+    return folder.resolve(benchmark + "-partial." + extension);
+  }
+
   /** The table to standard output, all to a file. */
   void end(
       String benchmark,
@@ -117,6 +139,8 @@ final class Reporting {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     Path file = folder.resolve(Report.name(benchmark, now) + ".json");
     new Figures(benchmark, machine, plan, summary, samples).writeTo(file, now);
+    Files.deleteIfExists(partial(benchmark, "json"));
+    Files.deleteIfExists(partial(benchmark, "txt"));
     progress("all figures are in " + file);
   }
 

@@ -16,6 +16,11 @@ public interface Nodes {
   /** Starts so many on an empty folder, with options such as --with; returns when they serve. */
   void start(int nodes, String... options) throws IOException, InterruptedException;
 
+  /** Ends them all, and starts them again on their data; returns when they serve. */
+  default void restart() throws IOException, InterruptedException {
+    throw new IOException("only the nodes of up can be restarted");
+  }
+
   /** The folder below which each node has its own. */
   Path folder();
 

@@ -94,6 +94,12 @@ public final class TroupeNodes implements Nodes {
     findProcesses();
   }
 
+  @Override
+  public void restart() throws IOException, InterruptedException {
+    troupe("down");
+    revive();
+  }
+
   private void findProcesses() throws IOException, InterruptedException {
     processes =
         pids(anyStatus()).stream().map(ProcessHandle::of).flatMap(Optional::stream).toList();

@@ -3,12 +3,13 @@ package dev.troupe.bench.mapreduce;
 import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.Nodes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Function;
+import java.util.UUID;
 
 /** Runs jobs on our nodes by the commands that a user types. */
 final class ClusterRunner implements JobRunner {
@@ -21,25 +22,22 @@ final class ClusterRunner implements JobRunner {
 
   private final Nodes nodes;
   private final AtExit end;
-  private final Path jar;
-  private final Function<JobKind, String> programs;
+  private final TroupeJobs system;
   private final Deque<Path> uploaded = new ArrayDeque<>();
   private Path input;
 
-  private ClusterRunner(Nodes nodes, AtExit end, Path jar, Function<JobKind, String> programs) {
+  private ClusterRunner(Nodes nodes, AtExit end, TroupeJobs system) {
     this.nodes = nodes;
     this.end = end;
-    this.jar = jar;
-    this.programs = programs;
+    this.system = system;
   }
 
-  /** Starts so many nodes. The jar has the classes that {@code programs} names. */
-  static ClusterRunner start(Nodes nodes, int count, Path jar, Function<JobKind, String> programs)
+  static ClusterRunner start(Nodes nodes, TroupeJobs system)
       throws IOException, InterruptedException {
     AtExit end = AtExit.of(nodes::close);
     try {
-      nodes.start(count);
-      return new ClusterRunner(nodes, end, jar, programs);
+      nodes.start(system.nodes());
+      return new ClusterRunner(nodes, end, system);
     } catch (IOException | InterruptedException | RuntimeException e) {
       end.close();
       throw e;
@@ -49,7 +47,8 @@ final class ClusterRunner implements JobRunner {
   @Override
   public void put(Path local) throws IOException, InterruptedException {
     input = Path.of("/").resolve(local.getFileName());
-    if (uploaded.contains(input)) {
+    if (uploaded.remove(input)) {
+      uploaded.add(input);
       return;
     }
     if (uploaded.size() == KEPT_INPUTS) {
@@ -62,21 +61,54 @@ final class ClusterRunner implements JobRunner {
   @Override
   public void run(JobKind kind) throws IOException, InterruptedException {
     List<String> words =
-        new ArrayList<>(
-            kind == JobKind.SORT
-                ? List.of("sort")
-                : List.of("run", "--jar=" + jar, "--job=" + programs.apply(kind)));
-    words.add(REDUCERS);
-    kind.partsOf(input).forEach(part -> words.add(part.toString()));
-    words.add(OUTPUT);
+        kind == JobKind.SORT
+            ? List.of("sort", REDUCERS)
+            : List.of("run", "--jar=" + system.jar(), "--job=" + system.program(kind), REDUCERS);
+    mr(words, kind.partsOf(input), OUTPUT);
+  }
+
+  @Override
+  public void ask(Question question) throws IOException, InterruptedException {
+    Path source = sources().resolve(question.name() + ".java");
+    if (!Files.exists(source)) {
+      // No compiled classes of an earlier turn may serve it.
+      Files.createDirectories(sources());
+      Files.writeString(source, question.source() + "// " + UUID.randomUUID() + "\n");
+    }
+    mr(
+        List.of("run", source.toString()),
+        question.tables().stream().map(input::resolve).toList(),
+        OUTPUT + "/" + question.name());
+  }
+
+  private Path sources() {
+    return nodes.folder().resolve("sources");
+  }
+
+  private void mr(List<String> command, List<Path> inputs, String output)
+      throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>(command);
+    system.tuning().parameters().forEach((name, value) -> words.add("-D" + name + "=" + value));
+    inputs.forEach(part -> words.add(part.toString()));
+    words.add(output);
     nodes.troupe(LIMIT, "mr", words.toArray(String[]::new));
+  }
+
+  @Override
+  public void restart() throws IOException, InterruptedException {
+    nodes.restart();
+  }
+
+  @Override
+  public void discard() throws IOException, InterruptedException {
+    nodes.troupe(LIMIT, "gfs", "rm", "-r", "--for-good", OUTPUT);
   }
 
   @Override
   public Path output() throws IOException, InterruptedException {
     Path copy = nodes.folder().resolve("result");
     nodes.troupe(LIMIT, "gfs", "get", "-r", OUTPUT, copy.toString());
-    nodes.troupe(LIMIT, "gfs", "rm", "-r", OUTPUT);
+    discard();
     return copy;
   }
 

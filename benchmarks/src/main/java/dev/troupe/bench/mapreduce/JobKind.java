@@ -21,7 +21,9 @@ public enum JobKind {
   /** One sum of a fiftieth of the line items. */
   Q6("q6", JobInput.TPCH, "lineitem"),
   /** The twenty customers who have returned the most. */
-  Q10("q10", JobInput.TPCH, "customer", "orders", "lineitem", "nation");
+  Q10("q10", JobInput.TPCH, "customer", "orders", "lineitem", "nation"),
+  /** Twenty different small queries, one after the other. */
+  HOUR("hour", JobInput.SMALL_TPCH, "customer", "orders", "lineitem", "nation");
 
   private final String label;
   private final JobInput input;
@@ -40,9 +42,9 @@ public enum JobKind {
     return !tables.isEmpty();
   }
 
-  /** Whether it is a query of TPC-H. */
+  /** Whether it asks the tables of TPC-H. */
   boolean isQuery() {
-    return input == JobInput.TPCH;
+    return input == JobInput.TPCH || input == JobInput.SMALL_TPCH;
   }
 
   JobInput input() {

@@ -19,6 +19,7 @@ final class JobSources {
     return switch (kind) {
       case WORD_COUNT -> "UserWordCount";
       case SORT -> throw new IllegalArgumentException("the sort is built in");
+      case HOUR -> throw new IllegalArgumentException("the hour runs from source files");
       case TABLE_SUM -> "TableSum";
       case TABLE_JOIN -> "TableJoin";
       case Q1, Q3, Q6, Q10 -> kind.name();
@@ -33,7 +34,7 @@ final class JobSources {
   /** Makes the jar with all programs for Troupe in a folder. */
   static Path jar(Path folder) throws IOException {
     List<String> names = new ArrayList<>(List.of("Tokens"));
-    for (JobKind kind : EnumSet.complementOf(EnumSet.of(JobKind.SORT))) {
+    for (JobKind kind : EnumSet.complementOf(EnumSet.of(JobKind.SORT, JobKind.HOUR))) {
       names.add(program(kind));
       if (kind.input() == JobInput.TABLES) {
         names.add(handWritten(kind));

@@ -15,29 +15,48 @@ import java.util.Map;
 public final class JobTimes {
   private final List<JobSystem> systems;
   private final List<JobSystem> ours;
-  private final Map<Work, JobKind> kinds = new HashMap<>();
   private final Stints stints = new Stints(TroupeJobs.NAME, OneThread.NAME);
+  private final SeriesTimes series;
 
-  JobTimes(List<JobSystem> systems) {
+  /** For each rested job, the processor seconds of its warm-up, its rest and itself. */
+  private final Map<Work, Map<String, List<Double>>> processor = new HashMap<>();
+
+  JobTimes(List<JobSystem> systems, Method method) {
     this.systems = systems;
     this.ours = systems.stream().filter(JobSystem::ours).toList();
+    this.series = new SeriesTimes(method);
   }
 
-  void add(JobKind kind, JobSystem system, Stint stint) {
-    kinds.put(kind.work(), kind);
-    stints.add(kind.work(), system.name(), stint);
+  void add(JobKind kind, JobSystem system, Stint rested, double allProcessorSeconds) {
+    stints.add(kind.work(), system.name(), rested);
+    processor
+        .computeIfAbsent(kind.work(), work -> new HashMap<>())
+        .computeIfAbsent(system.name(), name -> new ArrayList<>())
+        .add(allProcessorSeconds);
+  }
+
+  void add(JobKind kind, JobSystem system, Series jobs) {
+    series.add(kind, system.name(), jobs);
+  }
+
+  /** All that is measured so far: the rested jobs, and then the first and the steady ones. */
+  public String table() {
+    return (restedTable() + "\n\n" + series.table()).strip();
   }
 
   /** A row for each work and system. A ratio above 1 says that Troupe is faster than that row. */
-  public String table() {
-    List<String> heads =
-        new ArrayList<>(List.of("work", "system", "seconds", "least", "most", "MB/s", "cpu s"));
+  private String restedTable() {
+    if (processor.isEmpty()) {
+      return "";
+    }
+    List<String> heads = new ArrayList<>(List.of("work", "system", "seconds", "least", "most"));
+    heads.addAll(List.of("MB/s", "cpu s", "all cpu s"));
     ours.forEach(system -> heads.add("ratio of " + system.name()));
     TextTable table = new TextTable(heads.toArray(String[]::new));
     for (Work work : stints.works()) {
       measuredFor(work).forEach(system -> table.row(row(work, system).toArray(String[]::new)));
     }
-    return table + sqlRatios().table();
+    return table + sqlRatios().table("");
   }
 
   private SqlRatios sqlRatios() {
@@ -60,18 +79,29 @@ public final class JobTimes {
             seconds.least(),
             seconds.greatest(),
             stints.spread(work, system.name(), Stint::perSecond).median(),
-            stints.spread(work, system.name(), Stint::processorSeconds).median())) {
+            stints.spread(work, system.name(), Stint::processorSeconds).median(),
+            allProcessor(work, system).median())) {
       cells.add(TextTable.number(figure, 1));
     }
     for (JobSystem troupe : ours) {
-      double ratio = seconds.median() / seconds(work, troupe).median();
-      cells.add(system.ours() ? "" : TextTable.number(ratio, 2));
+      cells.add(
+          system.ours() || !measuredFor(work).contains(troupe)
+              ? ""
+              : TextTable.number(seconds.median() / seconds(work, troupe).median(), 2));
     }
     return cells;
   }
 
   private List<JobSystem> measuredFor(Work work) {
-    return systems.stream().filter(system -> system.does(kinds.get(work))).toList();
+    return systems.stream().filter(system -> runs(work, system.name()) > 0).toList();
+  }
+
+  private int runs(Work work, String system) {
+    return processor.get(work).getOrDefault(system, List.of()).size();
+  }
+
+  private Spread allProcessor(Work work, JobSystem system) {
+    return Spread.of(processor.get(work).get(system.name()));
   }
 
   private Spread seconds(Work work, JobSystem system) {
@@ -81,16 +111,19 @@ public final class JobTimes {
   /**
    * For each work, the {@code seconds} of each system, and the {@code ratio} of three nodes to the
    * one thread if both were measured. Beside Spark's SQL, each work and their geometric mean have
-   * {@code ratiosToSparkSql}.
+   * {@code ratiosToSparkSql}. Those are of the rested jobs; the others are in {@code series}.
    */
   public Map<String, Object> summary() {
     Map<String, Map<String, Object>> summary = new LinkedHashMap<>();
     for (Work work : stints.works()) {
-      List<String> names = measuredFor(work).stream().map(JobSystem::name).toList();
       Map<String, Object> seconds = new LinkedHashMap<>();
       measuredFor(work).forEach(system -> seconds.put(system.name(), seconds(work, system)));
       Map<String, Object> figures = new LinkedHashMap<>(Map.of("seconds", seconds));
-      if (names.contains(TroupeJobs.NAME) && names.contains(OneThread.NAME)) {
+      Map<String, Object> all = new LinkedHashMap<>();
+      measuredFor(work).forEach(system -> all.put(system.name(), allProcessor(work, system)));
+      figures.put("allProcessorSeconds", all);
+      int runs = runs(work, TroupeJobs.NAME);
+      if (runs > 0 && runs == runs(work, OneThread.NAME)) {
         figures.put("ratio", stints.ratio(work));
       }
       summary.put(work.name(), figures);
@@ -102,10 +135,13 @@ public final class JobTimes {
                 summary
                     .computeIfAbsent(work, key -> new LinkedHashMap<>())
                     .put("ratiosToSparkSql", ratios));
+    series.summarize(
+        (work, fields) ->
+            summary.computeIfAbsent(work, key -> new LinkedHashMap<>()).putAll(fields));
     return new LinkedHashMap<>(summary);
   }
 
-  /** Each measured job, as names and values of JSON. */
+  /** Each rested job, as names and values of JSON. */
   public List<Map<String, Object>> samples() {
     return stints.samples();
   }

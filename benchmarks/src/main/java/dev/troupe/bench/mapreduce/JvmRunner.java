@@ -15,23 +15,22 @@ import java.util.concurrent.TimeUnit;
 /**
  * Runs jobs on local files in another JVM. That JVM prints {@code ready} when it has started, and
  * after each job. A request is three lines: the name of a {@link JobKind}, the input file and the
- * output folder.
+ * output folder. A {@link Question} has its tables, a colon and its SQL in place of the name.
  */
 final class JvmRunner implements JobRunner {
   static final String READY = "ready";
 
-  private final Process process;
-  private final AtExit end;
-  private final BufferedReader answers;
-  private final Writer requests;
+  private final ProcessBuilder builder;
   private final Path folder;
+  private Process process;
+  private AtExit end;
+  private BufferedReader answers;
+  private Writer requests;
+  private boolean fresh;
   private Path input;
 
-  private JvmRunner(Process process, Path folder) {
-    this.process = process;
-    this.end = AtExit.of(() -> process.destroyForcibly().onExit().join());
-    this.answers = process.inputReader(StandardCharsets.UTF_8);
-    this.requests = process.outputWriter(StandardCharsets.UTF_8);
+  private JvmRunner(ProcessBuilder builder, Path folder) {
+    this.builder = builder;
     this.folder = folder;
   }
 
@@ -52,12 +51,22 @@ final class JvmRunner implements JobRunner {
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command).redirectError(log(folder).toFile());
     builder.environment().put("SPARK_LOCAL_IP", "127.0.0.1");
-    JvmRunner runner = new JvmRunner(builder.start(), folder);
+    JvmRunner runner = new JvmRunner(builder, folder);
+    runner.launch();
+    return runner;
+  }
+
+  private void launch() throws IOException {
+    Process started = builder.start();
+    process = started;
+    end = AtExit.of(() -> started.destroyForcibly().onExit().join());
+    answers = started.inputReader(StandardCharsets.UTF_8);
+    requests = started.outputWriter(StandardCharsets.UTF_8);
+    fresh = true;
     try {
-      runner.awaitReady();
-      return runner;
+      awaitReady();
     } catch (IOException e) {
-      runner.close();
+      close();
       throw e;
     }
   }
@@ -93,7 +102,31 @@ final class JvmRunner implements JobRunner {
 
   @Override
   public void run(JobKind kind) throws IOException {
-    requests.write(kind.name() + "\n" + input + "\n" + output() + "\n");
+    request(kind.name(), output());
+  }
+
+  @Override
+  public void ask(Question question) throws IOException {
+    String tables = String.join(",", question.tables());
+    request(tables + ":" + question.sql(), output().resolve(question.name()));
+  }
+
+  @Override
+  public void restart() throws IOException {
+    if (!fresh) {
+      close();
+      launch();
+    }
+  }
+
+  @Override
+  public List<ProcessHandle> resident() {
+    return List.of(process.toHandle());
+  }
+
+  private void request(String job, Path output) throws IOException {
+    fresh = false;
+    requests.write(job + "\n" + input + "\n" + output + "\n");
     requests.flush();
     awaitReady();
   }

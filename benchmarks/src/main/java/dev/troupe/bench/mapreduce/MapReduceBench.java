@@ -2,21 +2,21 @@ package dev.troupe.bench.mapreduce;
 
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.drive.Turns;
-import dev.troupe.bench.launch.ProcessorTime;
+import dev.troupe.bench.mapreduce.Method.Figure;
 import dev.troupe.bench.profile.Profiler;
 import dev.troupe.bench.tables.Answer;
 import dev.troupe.bench.work.Stint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -24,8 +24,6 @@ import java.util.stream.Stream;
 public final class MapReduceBench {
 
   private static final double MEGABYTE = 1e6;
-  private static final Duration LOOK = Duration.ofMillis(250);
-  private static final int MOST_LOOKS = 60;
 
   private final MapReducePlan plan;
   private final List<JobSystem> systems;
@@ -45,69 +43,138 @@ public final class MapReduceBench {
     this.systems = systems;
     this.profiler = profiler;
     this.progress = progress;
-    this.times = new JobTimes(systems);
+    this.times = new JobTimes(systems, plan.method());
   }
 
   /**
    * Measures all; once.
    *
+   * @param partial is given what is known after each figure
    * @throws IOException if servers do not start, or a job fails
    * @throws IllegalStateException if results are not equal
    */
-  public JobTimes run() throws IOException, InterruptedException {
+  public JobTimes run(Consumer<JobTimes> partial) throws IOException, InterruptedException {
     Folders.empty(plan.folder());
     for (JobInput input : plan.works().stream().map(JobKind::input).distinct().toList()) {
-      progress.accept("generating " + input.whole(plan));
-      input.write(plan);
+      input.provide(plan, progress);
     }
-    Turns.take(plan.runs(), systems, plan.folder(), progress, this::measure);
+    Method method = plan.method();
+    if (method.has(Figure.RESTED)) {
+      List<JobKind> works = plan.works().stream().filter(kind -> kind != JobKind.HOUR).toList();
+      inTurns(method.runs(), works, this::rested, partial);
+    }
+    if (method.has(Figure.FIRST) || method.has(Figure.STEADY)) {
+      inTurns(1, plan.works(), this::series, partial);
+    }
     Folders.delete(plan.folder());
     return times;
   }
 
-  private void measure(int run, JobSystem system, Path folder)
-      throws IOException, InterruptedException {
-    try (JobRunner runner = system.start(folder)) {
-      for (JobKind kind : plan.works().stream().filter(system::does).toList()) {
-        if (plan.warmUp()) {
-          Path small = kind.input().small(plan);
-          runner.put(small);
-          runner.run(kind);
-          check(kind, system, small, runner.output());
-        }
-        Stint stint = measured(kind, system, runner);
-        times.add(kind, system, stint);
-        progress.accept(line(run, system, kind, stint));
-      }
-    }
+  /** Takes figures of one work on a started system. */
+  private interface Measurement {
+    void take(int run, JobKind kind, JobSystem system, JobRunner runner)
+        throws IOException, InterruptedException;
   }
 
-  private Stint measured(JobKind kind, JobSystem system, JobRunner runner)
+  private void inTurns(
+      int runs, List<JobKind> works, Measurement measurement, Consumer<JobTimes> partial)
+      throws IOException, InterruptedException {
+    Turns.take(
+        runs,
+        systems.stream().filter(system -> works.stream().anyMatch(system::does)).toList(),
+        plan.folder(),
+        progress,
+        (run, system, folder) -> {
+          try (JobRunner runner = system.start(folder)) {
+            for (JobKind kind : works.stream().filter(system::does).toList()) {
+              measurement.take(run, kind, system, runner);
+              partial.accept(times);
+            }
+          }
+        });
+  }
+
+  private void rested(int run, JobKind kind, JobSystem system, JobRunner runner)
+      throws IOException, InterruptedException {
+    Path input = kind.input().whole(plan);
+    Path small = kind.input().small(plan);
+    // Both are put first, so that the processor time has no upload in it.
+    runner.put(input);
+    if (plan.method().warmUp()) {
+      runner.put(small);
+    }
+    Stopwatch watch = new Stopwatch(runner);
+    double before = watch.processorSeconds();
+    if (plan.method().warmUp()) {
+      watch.time(kind, 0);
+      check(kind, system, small, runner.output());
+      runner.put(input);
+    }
+    settleDisk();
+    watch.awaitRest();
+    Stint stint = measured(kind, system, runner, watch);
+    times.add(kind, system, stint, watch.processorSeconds() - before);
+    tell("run " + run, system, kind, stint);
+    check(kind, system, input, runner.output());
+  }
+
+  /** Only the first and the last output are read, since a large one takes as long as its job. */
+  private void series(int run, JobKind kind, JobSystem system, JobRunner runner)
       throws IOException, InterruptedException {
     Path input = kind.input().whole(plan);
     runner.put(input);
     settleDisk();
-    awaitRest(processorTime(runner));
-    double megabytes = size(kind.partsOf(input)) / MEGABYTE;
-    Profiler watching = system.ours() ? profiler : Profiler.NONE;
-    Stint stint =
-        watching.during(
-            kind.work(), system.name(), runner.servers(), () -> timed(kind, runner, megabytes));
+    runner.restart();
+    Stopwatch watch = new Stopwatch(runner);
+    List<Stint> jobs = new ArrayList<>();
+    List<List<Double>> laps = new ArrayList<>();
+    while (plan.method().goesOn(jobs.stream().map(Stint::seconds).toList())) {
+      if (jobs.size() == 1) {
+        check(kind, system, input, runner.output());
+      } else if (jobs.size() > 1) {
+        runner.discard();
+      }
+      settleDisk();
+      Stint stint = measured(kind, system, runner, watch);
+      jobs.add(stint);
+      if (kind == JobKind.HOUR) {
+        laps.add(watch.laps());
+      }
+      tell("job " + jobs.size() + " since the start", system, kind, stint);
+    }
+    watch.awaitRest();
+    times.add(kind, system, new Series(plan.method(), jobs, laps, watch.processorSeconds()));
     check(kind, system, input, runner.output());
-    return stint;
+  }
+
+  private Stint measured(JobKind kind, JobSystem system, JobRunner runner, Stopwatch watch)
+      throws IOException, InterruptedException {
+    double megabytes = size(kind.partsOf(kind.input().whole(plan))) / MEGABYTE;
+    Profiler watching = system.ours() ? profiler : Profiler.NONE;
+    return watching.during(
+        kind.work(), system.name(), runner.servers(), () -> watch.time(kind, megabytes));
   }
 
   /** Compares an output with the first one for this input, and deletes it. */
   private void check(JobKind kind, JobSystem system, Path input, Path output) throws IOException {
-    Answer result = answer(kind, output);
-    Answer first = results.computeIfAbsent(kind + " " + input, key -> result);
+    if (kind == JobKind.HOUR) {
+      for (Question question : Question.hour()) {
+        compare(question.name(), system, input, Answer.read(output.resolve(question.name())));
+      }
+    } else {
+      compare(kind.work().name(), system, input, answer(kind, output));
+    }
+    Folders.delete(output);
+  }
+
+  private void compare(String job, JobSystem system, Path input, Answer result) {
+    Answer first = results.computeIfAbsent(job + " " + input, key -> result);
     Optional<String> difference = result.differenceFrom(first);
     if (difference.isPresent()) {
       throw new IllegalStateException(
           "%s by %s has another result than before: %s"
-              .formatted(kind.work().name(), system.name(), difference.get()));
+              .formatted(job, system.name(), difference.get()));
     }
-    Folders.delete(output);
   }
 
   private static Answer answer(JobKind kind, Path output) throws IOException {
@@ -133,43 +200,16 @@ public final class MapReduceBench {
     new ProcessBuilder("sync").inheritIO().start().waitFor();
   }
 
-  /** Lets a system end what it does between jobs, such as compiling. */
-  private static void awaitRest(ProcessorTime processor) throws IOException, InterruptedException {
-    for (int look = 0; look < MOST_LOOKS; look++) {
-      Duration before = processor.used();
-      Thread.sleep(LOOK.toMillis());
-      if (processor.used().minus(before).compareTo(LOOK.dividedBy(2)) < 0) {
-        return;
-      }
-    }
-  }
-
-  /** The processor time of this JVM's descendants covers the peers and Troupe's command. */
-  private static ProcessorTime processorTime(JobRunner runner) {
-    List<ProcessHandle> processes = new ArrayList<>(runner.servers());
-    processes.add(ProcessHandle.current());
-    return new ProcessorTime(processes);
-  }
-
-  private static Stint timed(JobKind kind, JobRunner runner, double megabytes)
-      throws IOException, InterruptedException {
-    ProcessorTime processor = processorTime(runner);
-    Duration before = processor.used();
-    long begin = System.nanoTime();
-    runner.run(kind);
-    Duration time = Duration.ofNanos(System.nanoTime() - begin);
-    Duration used = processor.used().minus(before);
-    return new Stint(megabytes, time, used, OptionalDouble.empty(), OptionalDouble.empty());
-  }
-
-  private static String line(int run, JobSystem system, JobKind kind, Stint stint) {
-    return String.format(
-        Locale.ROOT,
-        "run %d, %s, %s: %.2f s, %.1f MB/s",
-        run,
-        system.name(),
-        kind.work().name(),
-        stint.seconds(),
-        stint.perSecond());
+  private void tell(String which, JobSystem system, JobKind kind, Stint stint) {
+    progress.accept(
+        String.format(
+            Locale.ROOT,
+            "%s, %s, %s: %.2f s, %.1f MB/s, at %tT",
+            which,
+            system.name(),
+            kind.work().name(),
+            stint.seconds(),
+            stint.perSecond(),
+            LocalTime.now(ZoneId.systemDefault())));
   }
 }

@@ -25,14 +25,20 @@ final class SqlRatios {
     }
   }
 
-  /** The ratios of each work, and then the mean of the systems that have done all the works. */
+  /**
+   * The ratios of each work, and then the mean of the systems that have done all the works. The
+   * hour is not in the mean, since it measures a job's fixed cost and not the engine.
+   */
   Map<String, Map<String, Double>> withMean() {
     Map<String, Double> means = new LinkedHashMap<>();
+    Map<String, Map<String, Double>> large = new LinkedHashMap<>(ratios);
+    large.remove(JobKind.HOUR.work().name());
     for (String system : systems()) {
-      if (ratios.values().stream().allMatch(ofWork -> ofWork.containsKey(system))) {
+      if (!large.isEmpty()
+          && large.values().stream().allMatch(ofWork -> ofWork.containsKey(system))) {
         double logarithms =
-            ratios.values().stream().mapToDouble(ofWork -> Math.log(ofWork.get(system))).sum();
-        means.put(system, Math.exp(logarithms / ratios.size()));
+            large.values().stream().mapToDouble(ofWork -> Math.log(ofWork.get(system))).sum();
+        means.put(system, Math.exp(logarithms / large.size()));
       }
     }
     Map<String, Map<String, Double>> all = new LinkedHashMap<>(ratios);
@@ -43,11 +49,11 @@ final class SqlRatios {
   }
 
   /** A table to append to another; empty without Spark's SQL. */
-  String table() {
+  String table(String title) {
     if (ratios.isEmpty()) {
       return "";
     }
-    List<String> heads = new ArrayList<>(List.of("times as fast as " + BASELINE));
+    List<String> heads = new ArrayList<>(List.of(title + "times as fast as " + BASELINE));
     heads.addAll(systems());
     TextTable table = new TextTable(heads.toArray(String[]::new));
     withMean().forEach((work, ofWork) -> table.row(row(work, ofWork)));

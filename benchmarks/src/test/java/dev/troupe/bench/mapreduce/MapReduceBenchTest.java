@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.troupe.bench.mapreduce.Method.Figure;
 import dev.troupe.bench.profile.Profiler;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
@@ -16,9 +17,11 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,20 +33,27 @@ class MapReduceBenchTest {
   private static final int BYTES = 60_000;
 
   @TempDir private Path folder;
+  private final List<String> progress = new ArrayList<>();
+  private final List<String> partial = new ArrayList<>();
 
   private JobTimes measure(int runs, String stray) throws Exception {
+    return measure(new Method(Set.of(Figure.RESTED), true, runs, runs), stray, "data");
+  }
+
+  private JobTimes measure(Method method, String stray, String inputs) throws Exception {
     MapReducePlan plan =
         new MapReducePlan(
             List.of(JobKind.WORD_COUNT, JobKind.SORT),
             BYTES,
             0,
             0,
-            true,
-            runs,
+            method,
+            folder.resolve(inputs),
             folder.resolve("data"));
     JobSystem ours = new InThisThread(JobSources.jar(folder.resolve("jar")), stray);
-    return new MapReduceBench(plan, List.of(ours, new OneThread(BYTES)), Profiler.NONE, line -> {})
-        .run();
+    return new MapReduceBench(
+            plan, List.of(ours, new OneThread(BYTES)), Profiler.NONE, progress::add)
+        .run(times -> partial.add(times.table() + times.summary()));
   }
 
   @Test
@@ -54,6 +64,23 @@ class MapReduceBenchTest {
     assertThat(times.samples()).hasSize(2 * 2 * 2);
     assertThat(times.table()).hasLineCount(5).contains("ratio of troupe");
     assertThat(folder.resolve("data")).doesNotExist();
+  }
+
+  @Test
+  void aSeriesIsToldAsItComesAndKeptInputsServeTheNextCall() throws Exception {
+    JobTimes times = measure(new Method(Set.of(Figure.STEADY), true, 1, 1), "", "kept");
+    assertThat(times.table()).contains("first s", "* still getting faster");
+    assertThat(times.summary().get("sort").toString()).contains("steadySeconds=", "level=false");
+    assertThat(partial).hasSize(2 * 2);
+    assertThat(partial.get(0)).contains("word count").doesNotContain("sort", OneThread.NAME);
+    assertThat(progress).anyMatch(line -> line.startsWith("generating"));
+
+    progress.clear();
+    Method first = new Method(Set.of(Figure.FIRST), true, 1, 1);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> measure(first, "stray\t1\n", "kept"))
+        .withMessageContaining("another result");
+    assertThat(progress).noneMatch(line -> line.startsWith("generating"));
   }
 
   @Test
@@ -136,6 +163,16 @@ class MapReduceBenchTest {
       } catch (ReflectiveOperationException | TaskFailure e) {
         throw new IOException(e);
       }
+    }
+
+    @Override
+    public void ask(Question question) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void restart() {
+      // nothing stays from job to job
     }
 
     @Override

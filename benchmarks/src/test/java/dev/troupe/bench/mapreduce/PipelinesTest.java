@@ -195,6 +195,16 @@ class PipelinesTest {
   }
 
   @Test
+  void theHourHasTwentyDifferentPipelinesThatReadTheTablesOfTheirSql() throws IOException {
+    List<Question> hour = Question.hour();
+    assertThat(hour).extracting(Question::sql).hasSize(20).doesNotHaveDuplicates();
+    for (Question question : hour) {
+      long reads = question.source().lines().filter(line -> line.contains("in.read(")).count();
+      assertThat(question.tables()).as(question.name()).hasSize((int) reads);
+    }
+  }
+
+  @Test
   void q3HasAtMostFifteenLinesBesideItsRecordsAndImports() throws IOException {
     String source = JobSources.ALL.text("Q3.java");
     long define = source.substring(source.indexOf("public Output define")).lines().count();

@@ -19,13 +19,22 @@ class SqlRatiosTest {
     assertThat(all.get("table sum")).isEqualTo(Map.of("troupe", 8.0, "spark", 2.0));
     assertThat(all.get("geometric mean")).containsOnlyKeys("troupe");
     assertThat(all.get("geometric mean").get("troupe")).isCloseTo(2.0, within(1e-9));
-    assertThat(ratios.table()).containsPattern("q1 +0.50").containsPattern("mean +2.00");
+    assertThat(ratios.table("")).containsPattern("q1 +0.50").containsPattern("mean +2.00");
   }
 
   @Test
   void withoutSparksSqlThereIsNoTable() {
     ratios.add("q1", Map.of("troupe", 6.0, "duckdb", 3.0));
     assertThat(ratios.withMean()).isEmpty();
-    assertThat(ratios.table()).isEmpty();
+    assertThat(ratios.table("")).isEmpty();
+  }
+
+  @Test
+  void theHourIsNotInTheMean() {
+    SqlRatios both = new SqlRatios();
+    both.add("hour", Map.of(SqlRatios.BASELINE, 1.0, "troupe", 4.0));
+    assertThat(both.withMean()).containsOnlyKeys("hour");
+    both.add("q1", Map.of(SqlRatios.BASELINE, 3.0, "troupe", 3.0));
+    assertThat(both.withMean().get(SqlRatios.MEAN)).containsEntry("troupe", 1.0);
   }
 }
