@@ -43,7 +43,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- JVMs for a next job train for seconds, and most tests have no next job. -->
+            <!-- A job of the class path ends its JVMs, and most tests have no next job for new ones. -->
             <troupe.mapreduce.task.keep-warm>0</troupe.mapreduce.task.keep-warm>
           </systemPropertyVariables>
         </configuration>

@@ -15,8 +15,6 @@
   <properties>
     <module.name>dev.troupe.company</module.name>
     <test.limit-seconds>2400</test.limit-seconds>
-    <!-- JVMs for a next job rehearse for seconds, and most tests have no next job. -->
-    <test.keep-warm>false</test.keep-warm>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -96,7 +94,6 @@
         <configuration>
           <systemPropertyVariables>
             <test.one-class-loader>true</test.one-class-loader>
-            <test.keep-warm>${test.keep-warm}</test.keep-warm>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -127,7 +124,6 @@
       <id>soak</id>
       <properties>
         <test.limit-seconds>0</test.limit-seconds>
-        <test.keep-warm>true</test.keep-warm>
       </properties>
       <build>
         <plugins>

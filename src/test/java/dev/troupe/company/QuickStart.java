@@ -105,13 +105,6 @@ public final class QuickStart {
     return "-Djava.library.path=" + instance().nativeFolder;
   }
 
-  /** The option that keeps a node from starting JVMs for a next job; none in a soak. */
-  public static String[] noWarmJvms() {
-    return Boolean.parseBoolean(System.getProperty("test.keep-warm", "true"))
-        ? new String[0]
-        : new String[] {"-Dtroupe.mapreduce.task.keep-warm=0"};
-  }
-
   /** Options that save a JVM many page faults on Linux. Users' nodes get them, too. */
   public static String[] hugePages() {
     return new String[] {"-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages"};

@@ -15,9 +15,6 @@ final class SharedNode implements AutoCloseable {
 
   private SharedNode() throws IOException {
     cluster = new TestCluster(Files.createTempDirectory("shared-node-"), 1);
-    // As delivered: here one job follows another, so these tests cover the JVMs that wait for it.
-    Files.writeString(
-        cluster.data().resolve("troupe.conf"), "troupe.mapreduce.task.keep-warm = 10m\n");
     try {
       cluster.up("--with", "s3").expect(0);
     } catch (AssertionError failed) {

@@ -38,7 +38,6 @@ public final class TestCluster implements AutoCloseable {
         NodeLauncher.DEFAULT_JAVA_OPTIONS,
         "-XX:TieredStopAtLevel=1",
         "-Dtroupe.redis.request-timeout=5s", // for a busy machine
-        String.join(" ", QuickStart.noWarmJvms()),
         QuickStart.nativeLibrary());
   }
 

@@ -156,7 +156,6 @@ public final class Trio implements AutoCloseable {
             .classPath(classPath)
             .jvmArgs(javaOptions)
             .jvmArgs(QuickStart.hugePages())
-            .jvmArgs(QuickStart.noWarmJvms())
             .jvmArgs(heapAndCollector)
             .jvmArgs("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData")
             .jvmArgs(

@@ -66,7 +66,6 @@ final class Terminal {
             NodeLauncher.DEFAULT_JAVA_OPTIONS,
             "-XX:TieredStopAtLevel=1",
             "-Dtest.sftp.rsa-bits=1024", // the first backup has the nodes draw their keys
-            String.join(" ", QuickStart.noWarmJvms()),
             QuickStart.nativeLibrary());
     List<String> java = QuickStart.java("-Dtroupe.classes=" + QuickStart.archive());
     String script =

@@ -11,6 +11,8 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -24,6 +26,7 @@ public final class JobClassLoader extends URLClassLoader {
     registerAsParallelCapable();
   }
 
+  private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
   private volatile boolean lending;
 
   /**
@@ -65,6 +68,17 @@ public final class JobClassLoader extends URLClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    Class<?> found = search(name);
+    used.add(found);
+    return found;
+  }
+
+  /** The classes that it was asked for: the JVM asks for each that the job's code comes to use. */
+  public List<Class<?>> used() {
+    return List.copyOf(used);
+  }
+
+  private Class<?> search(String name) throws ClassNotFoundException {
     synchronized (getClassLoadingLock(name)) {
       Class<?> loaded = findLoadedClass(name);
       if (loaded != null) {

@@ -43,13 +43,9 @@ public final class NodesInThisJvm {
 
   private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
-  /**
-   * Filling 64 MiB with random bytes is much of a node's start. JVMs for a next job rehearse for
-   * seconds, and most tests have no next job.
-   */
+  /** Filling 64 MiB with random bytes is much of a node's start. */
   private static final Config CHEAPER =
-      ConfigFactory.parseString(
-          "troupe { journal.reserve-bytes = 4 MiB, mapreduce.task.keep-warm = 0 }");
+      ConfigFactory.parseString("troupe.journal.reserve-bytes = 4 MiB");
 
   private final SortedMap<Integer, NodeRuntime> nodes = new TreeMap<>();
   private final SortedMap<Integer, CompletableFuture<Void>> lives = new TreeMap<>();

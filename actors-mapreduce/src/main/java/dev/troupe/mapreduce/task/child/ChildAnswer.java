@@ -5,8 +5,16 @@ import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.ReduceResult;
 import java.util.Optional;
 
-/** How a task has ended: one of the three is there. */
+/**
+ * How a task has ended: one of the three is there. The answer to an order to unload has a fault
+ * that names what the job has left, or is empty.
+ */
 record ChildAnswer(Optional<MapResult> map, Optional<ReduceResult> reduce, Optional<Fault> fault) {
+
+  static ChildAnswer unloaded(Optional<String> left) {
+    return new ChildAnswer(
+        Optional.empty(), Optional.empty(), left.map(text -> Fault.of(Fault.Kind.BAD_JOB, text)));
+  }
 
   static ChildAnswer of(MapResult result) {
     return new ChildAnswer(Optional.of(result), Optional.empty(), Optional.empty());

@@ -36,7 +36,7 @@ final class ChildCommand {
           // At a random address each JVM would copy and rewrite the whole archive of classes.
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:ArchiveRelocationMode=0",
-          // For ChildMain, which adds the job's jar to the class path.
+          // For SystemClassPath.
           "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED",
           // Else Java 24 and later warn of the codecs in a task's log.
           "--enable-native-access=ALL-UNNAMED",

@@ -1,10 +1,7 @@
 package dev.troupe.mapreduce.task.child;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
-import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
-import dev.troupe.mapreduce.task.JobClassLoader;
 import dev.troupe.mapreduce.task.JobClasses;
 import dev.troupe.mapreduce.task.MapRun;
 import dev.troupe.mapreduce.task.MapTask;
@@ -12,37 +9,38 @@ import dev.troupe.mapreduce.task.ReduceRun;
 import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskStatus;
-import java.io.File;
+import dev.troupe.mapreduce.task.reuse.JvmState;
+import dev.troupe.mapreduce.task.reuse.LoadedJob;
+import dev.troupe.mapreduce.task.reuse.Remains;
+import dev.troupe.mapreduce.task.reuse.SystemClassPath;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.reflect.InaccessibleObjectException;
-import java.lang.reflect.Method;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A child JVM: runs one task after the other, and ends when its socket does. */
 final class ChildMain {
 
   private static final int FAILED = 1;
 
-  private final Thread worker = Thread.currentThread();
   private final BlockingQueue<ChildOrder> orders = new LinkedBlockingQueue<>();
   private final SocketChannel node;
   private final Frames.Writer<ChildAnswer> answers;
   private final TaskStatus status;
-  private String loadedJob;
-  private Optional<String> loadedPipeline = Optional.empty();
-  private ClassLoader loader;
-  private JobClasses classes;
+  private String owner;
+
+  /** Null while no job is loaded. */
+  private volatile LoadedJob loaded;
 
   private ChildMain(SocketChannel node, TaskStatus status) {
     this.node = node;
@@ -54,7 +52,7 @@ final class ChildMain {
    * Takes the node's socket, the status file, whether to warm up, and further class path entries.
    */
   public static void main(String[] arguments) throws Exception {
-    Arrays.stream(arguments).skip(3).map(Path::of).forEach(ChildMain::addToClassPath);
+    Arrays.stream(arguments).skip(3).map(Path::of).forEach(SystemClassPath::add);
     // Without a buffer, so that the log is whole also when the JVM is killed.
     PrintStream log =
         new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8) {
@@ -78,16 +76,14 @@ final class ChildMain {
       warmUp();
     }
     try {
+      JvmState first = JvmState.now();
       while (true) {
         ChildOrder order = orders.take();
-        if (order.isTraining()) {
-          train(order);
-          continue;
-        }
-        ChildAnswer answer = answer(order);
-        var unused = Thread.interrupted(); // the flag of a task would close the socket
-        answers.write(answer);
+        answers.write(order.isUnload() ? ChildAnswer.unloaded(unload().find(first)) : run(order));
       }
+    } catch (ExecutionException e) {
+      e.getCause().printStackTrace();
+      Runtime.getRuntime().halt(FAILED);
     } catch (Throwable e) {
       e.printStackTrace();
       Runtime.getRuntime().halt(FAILED); // a thread of the job must not keep this JVM alive
@@ -103,77 +99,40 @@ final class ChildMain {
     System.gc();
   }
 
-  private void train(ChildOrder order) {
-    JitTraining.touchHeap(order.settings());
-    try {
-      switch (order.work()) {
-        case TEXT -> JitTraining.run(orders::isEmpty);
-        case TABLES -> TableTraining.run(orders::isEmpty);
-        case PIPELINE -> PipelineTraining.run(orders::isEmpty);
-      }
-    } catch (IOException | TaskFailure | InvalidJobException e) {
-      // As in the warm-up; or the application has no Parquet.
+  /** Another job comes without an order to unload only after a built-in one. */
+  private ChildAnswer run(ChildOrder order)
+      throws InterruptedException, ExecutionException, IOException {
+    if (!order.owner().equals(owner)) {
+      unload();
+      loaded = LoadedJob.of(order.jar(), order.classPathJobs());
+      owner = order.owner();
     }
-    if (orders.isEmpty()) {
-      System.gc();
-    }
+    return loaded.run(() -> answer(order));
+  }
+
+  /** In a method of its own, so that no frame holds the job afterwards. */
+  private Remains unload() throws InterruptedException, IOException {
+    LoadedJob ended = loaded;
+    loaded = null;
+    owner = null;
+    return ended == null ? Remains.NONE : ended.unload();
   }
 
   private ChildAnswer answer(ChildOrder order) {
     try {
       if (order.map().isPresent()) {
         MapTask task = order.map().get();
-        return ChildAnswer.of(
-            MapRun.run(task, classes(order, task.id(), task.job()), order.settings(), status));
+        JobClasses classes = loaded.classes(task.id().job(), task.job());
+        return ChildAnswer.of(MapRun.run(task, classes, order.settings(), status));
       }
       ReduceTask task = order.reduce().orElseThrow();
-      return ChildAnswer.of(
-          ReduceRun.run(task, classes(order, task.id(), task.job()), order.settings(), status));
+      JobClasses classes = loaded.classes(task.id().job(), task.job());
+      return ChildAnswer.of(ReduceRun.run(task, classes, order.settings(), status));
     } catch (TaskFailure e) {
       return ChildAnswer.of(e.fault());
     } catch (InvalidJobException e) {
       return ChildAnswer.of(Fault.of(Fault.Kind.BAD_JOB, e.getMessage()));
     }
-  }
-
-  /** Another job comes only after built-in ones, or as a pipeline's next stage. */
-  private JobClasses classes(ChildOrder order, AttemptId id, JobSpec job) {
-    if (!id.job().equals(loadedJob)) {
-      if (order.pipeline().isEmpty() || !order.pipeline().equals(loadedPipeline)) {
-        loader = newLoader(order);
-        loadedPipeline = order.pipeline();
-      }
-      worker.setContextClassLoader(loader);
-      classes = new JobClasses(job, loader);
-      loadedJob = id.job();
-    }
-    return classes;
-  }
-
-  private static ClassLoader newLoader(ChildOrder order) {
-    Optional<Path> jar = order.jar();
-    jar.ifPresent(ChildMain::addToClassPath);
-    return jar.isEmpty() && order.classPathJobs()
-        ? ChildMain.class.getClassLoader()
-        : JobClassLoader.of(jar);
-  }
-
-  /**
-   * A job may look for its files with {@code ClassLoader.getSystemResource}. The method is the one
-   * that {@code Instrumentation.appendToSystemClassLoaderSearch} demands of a system class loader.
-   */
-  private static void addToClassPath(Path entry) {
-    ClassLoader system = ClassLoader.getSystemClassLoader();
-    try {
-      Method append =
-          system.getClass().getDeclaredMethod("appendToClassPathForInstrumentation", String.class);
-      append.setAccessible(true);
-      append.invoke(system, entry.toString());
-    } catch (ReflectiveOperationException | InaccessibleObjectException e) {
-      System.err.println("The system class loader does not see " + entry + ": " + e);
-    }
-    String before = System.getProperty("java.class.path");
-    System.setProperty("java.class.path", entry + File.pathSeparator + before);
   }
 
   /** Reads orders, also while a task runs: so the end of the node is seen at once. */
@@ -194,7 +153,8 @@ final class ChildMain {
   /** Tells where the task is, which its author wants to know, and ends it. */
   private void endForTime(String text) {
     String trace =
-        Arrays.stream(worker.getStackTrace())
+        Stream.ofNullable(loaded)
+            .flatMap(job -> Stream.of(job.stackTrace()))
             .map(frame -> "\tat " + frame)
             .collect(Collectors.joining("\n", "it was here:\n", ""));
     try {

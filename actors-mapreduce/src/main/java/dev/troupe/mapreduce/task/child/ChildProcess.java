@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.child;
 
 import dev.troupe.mapreduce.scratch.FileBytes;
 import dev.troupe.mapreduce.scratch.ShortPath;
+import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.TaskStatus;
 import dev.troupe.mapreduce.task.limits.Container;
 import dev.troupe.mapreduce.task.limits.Containers;
@@ -9,6 +10,7 @@ import dev.troupe.mapreduce.task.sandbox.Sandbox;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.net.Daemons;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SocketChannel;
@@ -42,7 +44,6 @@ final class ChildProcess {
   private Frames.Reader<ChildAnswer> answers;
   private Frames.Writer<ChildOrder> orders;
   private volatile boolean listening;
-  private boolean trained;
 
   private ChildProcess(
       ProcessGroup group,
@@ -178,16 +179,19 @@ final class ChildProcess {
     return answer;
   }
 
-  /** Sends this order if the JVM has started and has never got it. Does not wait. */
-  void trainOnce(ChildOrder order) {
-    if (!trained && hasStarted()) {
-      trained = true;
-      try {
-        send(order);
-      } catch (IOException e) {
-        kill(); // no task could be sent either
-      }
+  /**
+   * Has it unload its job, and waits. Names what the job has left; without that the JVM can serve
+   * another job.
+   */
+  Optional<String> unload(ChildOrder order) throws IOException {
+    Optional<String> left = exchange(order).fault().map(Fault::text);
+    if (sandboxed.isPresent()) {
+      sandboxed.get().sandbox().forgetJob();
     }
+    InputStream printed = group.leader().getInputStream();
+    boolean isSilent = printed.available() == 0; // else the next job's log would begin with it
+    return left.or(
+        () -> Optional.of("a file, a program or output").filter(any -> !isSilent || !isClean()));
   }
 
   private void send(ChildOrder order) throws IOException {

@@ -31,7 +31,7 @@ public record ChildSettings(
         duration(config, "check-interval"));
   }
 
-  /** How long a JVM that was started for the next job waits for one; zero if none is started. */
+  /** How long a JVM without a job waits for one; zero if each job has its own. */
   @InternalApi
   public static Duration keepWarm(Config config) {
     Duration value = config.getDuration(PATH + "keep-warm");

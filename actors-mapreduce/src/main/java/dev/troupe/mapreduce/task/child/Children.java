@@ -15,26 +15,37 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The child JVMs of a node. One that has loaded a user's classes serves only that job, or the
- * stages of that pipeline, which then counts as one job here. A warm one has not, and serves any
- * job: it is new, or has run only Troupe's built-in jobs and keeps their compiled code. When a job
- * ends, new ones start until there are as many warm ones as have run tasks at the same time.
+ * stages of that pipeline, which then counts as one job here. When the job ends the JVM unloads it,
+ * and is warm again: it serves any job of the same user, and keeps Troupe's compiled code. One that
+ * cannot unload its job ends, and new ones start until there are as many warm ones as have run
+ * tasks at the same time.
  */
 final class Children implements JobProcesses {
 
   private static final Logger LOG = LoggerFactory.getLogger(Children.class);
 
-  /** Leaves the processors to the command that reports a job's end. */
-  private static final Duration IDLE = Duration.ofSeconds(1);
+  /** For a JVM to unload its job. A thread of the job may keep it from ever answering. */
+  private static final Duration TO_UNLOAD = Duration.ofSeconds(10);
 
-  /** A job without a task here for so long runs elsewhere, or its end was never told. */
-  static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+  /** A task waits so long for a JVM that unloads its job: a new one would cost it more. */
+  private static final Duration FOR_UNLOADING = Duration.ofSeconds(1);
+
+  /** A worker hears of a job's end at the latest when it has reported the next job's first task. */
+  private static final Duration FOR_END_OF_JOB = Duration.ofMillis(100);
+
+  /** Enough for two users, or two sizes of heap, in turn. */
+  private static final int WARM_FOR_EACH_SLOT = 2;
 
   /** Jobs that take turns in a slot keep their JVMs, but memory must not grow with their number. */
   private static final int IDLE_FOR_EACH_SLOT = 4;
@@ -44,17 +55,19 @@ final class Children implements JobProcesses {
 
   private final Path folder;
   private final ChildCommand command;
-  private final Duration keepIdle;
+  private final ChildSettings settings;
   private final Duration keepWarm;
+  private final Executor threads;
   private final Optional<Sandboxes> sandboxes;
   private final Containers containers;
+
+  /** The one that has worked last is at the end. */
   private final List<Idle> idle = new ArrayList<>();
+
+  private final List<Idle> unloading = new ArrayList<>();
 
   /** The job of each JVM that runs a task, or has loaded a job's classes. */
   private final Map<ChildProcess, String> jobs = new ConcurrentHashMap<>();
-
-  /** The jobs that have lately run a task here, and have not ended. */
-  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
 
   /** The jobs whose end changes nothing, because their JVMs belong to a pipeline. */
   private final Set<String> stages = ConcurrentHashMap.newKeySet();
@@ -62,22 +75,23 @@ final class Children implements JobProcesses {
   private int busy;
   private int busyAndWarm;
   private int mostBusy;
-  private long lastBusy;
   private ChildDemand lastDemand;
   private boolean closed;
 
   Children(
       Path folder,
       ChildCommand command,
-      Duration keepIdle,
+      ChildSettings settings,
       Duration keepWarm,
+      Executor threads,
       Optional<Sandboxes> sandboxes,
       Containers containers) {
     this.sandboxes = sandboxes;
     this.containers = containers;
     this.folder = folder;
     this.command = command;
-    this.keepIdle = keepIdle;
+    this.settings = settings;
+    this.threads = threads;
     this.keepWarm = keepWarm;
   }
 
@@ -91,7 +105,7 @@ final class Children implements JobProcesses {
     synchronized (this) {
       count(owner, 1);
       lastDemand = demand;
-      Optional<Idle> found = find(owner, demand).or(() -> find(Optional.empty(), demand));
+      Optional<Idle> found = awaitIdle(owner, demand);
       if (found.isPresent()) {
         idle.remove(found.get());
         return found.get().child.claim(demand);
@@ -106,11 +120,35 @@ final class Children implements JobProcesses {
     }
   }
 
+  private synchronized Optional<Idle> awaitIdle(Optional<String> owner, ChildDemand demand) {
+    long began = System.nanoTime();
+    while (true) {
+      Optional<Idle> found = find(owner, demand).or(() -> find(Optional.empty(), demand));
+      long left = began + patience(demand).toNanos() - System.nanoTime();
+      if (found.isPresent() || left <= 0) {
+        return found;
+      }
+      try {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return Optional.empty();
+      }
+    }
+  }
+
+  private Duration patience(ChildDemand demand) {
+    Predicate<Idle> suits = one -> one.child.suits(demand);
+    if (unloading.stream().anyMatch(suits)) {
+      return FOR_UNLOADING;
+    }
+    return !keepWarm.isZero() && idle.stream().anyMatch(suits) ? FOR_END_OF_JOB : Duration.ZERO;
+  }
+
   private synchronized void count(Optional<String> owner, int change) {
     busy += change;
     busyAndWarm += owner.isEmpty() ? change : 0;
     mostBusy = Math.max(mostBusy, busy);
-    lastBusy = System.nanoTime();
   }
 
   /** The one that has worked last, so that the others can expire. */
@@ -127,23 +165,40 @@ final class Children implements JobProcesses {
 
   /** Its task has ended. It is kept for another one, or ended. */
   void giveBack(Optional<String> owner, ChildProcess child, boolean keep) {
-    synchronized (this) {
-      count(owner, -1);
-      if (keep && !closed && idle.size() < IDLE_FOR_EACH_SLOT * mostBusy) {
-        if (owner.isEmpty()) {
-          release(child);
-        }
-        Duration wait = owner.isEmpty() ? keepWarm : keepIdle;
-        idle.add(new Idle(owner, child, System.nanoTime() + wait.toNanos()));
-        return;
-      }
+    if (keep) {
+      keep(owner, child);
+    } else {
+      close(child);
     }
-    close(child);
+    count(owner, -1);
+  }
+
+  /** Ends the warm ones that have waited longest, or else this one, if there are too many. */
+  private void keep(Optional<String> owner, ChildProcess child) {
+    List<Idle> surplus = new ArrayList<>();
+    synchronized (this) {
+      if (owner.isEmpty()) {
+        release(child);
+      }
+      Duration wait = owner.isEmpty() ? keepWarm : settings.keepIdle();
+      Idle kept = new Idle(owner, child, System.nanoTime() + wait.toNanos());
+      idle.add(kept);
+      while (idle.contains(kept) && (closed || isCrowded())) {
+        surplus.add(idle.stream().filter(Children::isWarm).findFirst().orElse(kept));
+        idle.removeAll(surplus);
+      }
+      notifyAll();
+    }
+    surplus.forEach(one -> close(one.child));
+  }
+
+  private boolean isCrowded() {
+    return idle.size() > IDLE_FOR_EACH_SLOT * mostBusy
+        || idle.stream().filter(Children::isWarm).count() > WARM_FOR_EACH_SLOT * mostBusy;
   }
 
   void assign(ChildProcess child, String job, Optional<String> pipeline) {
     jobs.put(child, job);
-    underWay.add(pipeline.orElse(job));
     if (pipeline.isPresent()) {
       stages.add(job);
     }
@@ -195,10 +250,58 @@ final class Children implements JobProcesses {
     if (stages.remove(job)) {
       return;
     }
-    underWay.remove(job);
-    end(one -> isWarm(one) ? !one.child.suits(lastDemand) : one.job.get().equals(job));
+    unload(one -> one.job.equals(Optional.of(job)));
     try {
       forgetFiles(job);
+    } catch (IOException e) {
+      LOG.warn("Files of job {} are left behind: {}", job, e.toString());
+    }
+    startWarmOnes();
+  }
+
+  /** Does not wait for them. */
+  private void unload(Predicate<Idle> which) {
+    if (keepWarm.isZero()) {
+      end(which);
+      return;
+    }
+    synchronized (this) {
+      for (Idle one : idle.stream().filter(which).toList()) {
+        Idle begun = new Idle(one.job, one.child, System.nanoTime() + TO_UNLOAD.toNanos());
+        try {
+          threads.execute(() -> awaitUnload(begun));
+        } catch (RejectedExecutionException closing) {
+          return;
+        }
+        idle.remove(one);
+        unloading.add(begun);
+      }
+      notifyAll();
+    }
+  }
+
+  private void awaitUnload(Idle one) {
+    Optional<String> left;
+    try {
+      left = one.child.unload(ChildOrder.toUnload(settings.engine()));
+    } catch (IOException e) {
+      left = Optional.of("a JVM that does not answer");
+    }
+    if (left.isEmpty()) {
+      keep(Optional.empty(), one.child);
+    } else {
+      LOG.info("A task JVM is not used again: {} has left {}", one.job.orElseThrow(), left.get());
+      close(one.child);
+    }
+    synchronized (this) {
+      unloading.remove(one);
+      notifyAll();
+      startWarmOnes();
+    }
+  }
+
+  private void startWarmOnes() {
+    try {
       while (startWarmOne()) {}
     } catch (IOException e) {
       LOG.warn("No JVM can be started for the next job: {}", e.toString());
@@ -212,27 +315,26 @@ final class Children implements JobProcesses {
   }
 
   private synchronized boolean startWarmOne() throws IOException {
-    long warm = busyAndWarm + idle.stream().filter(Children::isWarm).count();
-    if (closed || keepWarm.isZero() || warm >= mostBusy) {
+    long warm =
+        Stream.concat(unloading.stream(), idle.stream().filter(Children::isWarm))
+            .filter(one -> one.child.suits(lastDemand))
+            .count();
+    if (closed || keepWarm.isZero() || busyAndWarm + warm >= mostBusy || isFull()) {
       return false;
     }
     ChildProcess child =
         ChildProcess.start(command, lastDemand, true, folder, sandboxes, containers);
-    return idle.add(new Idle(Optional.empty(), child, System.nanoTime() + keepWarm.toNanos()));
+    // At the front, so that one with compiled code is taken first.
+    idle.add(0, new Idle(Optional.empty(), child, System.nanoTime() + keepWarm.toNanos()));
+    return true;
   }
 
-  /** Has the warm ones train, unless that would take processors from a job. */
-  synchronized void trainIfIdle(ChildOrder order, long now) {
-    if (busy == 0 && now - lastBusy > LONGEST_PAUSE.toNanos()) {
-      underWay.clear();
-    }
-    if (busy == 0 && underWay.isEmpty() && now - lastBusy > IDLE.toNanos()) {
-      idle.stream().filter(Children::isWarm).forEach(one -> one.child.trainOnce(order));
-    }
+  private boolean isFull() {
+    return idle.stream().filter(Children::isWarm).count() >= WARM_FOR_EACH_SLOT * mostBusy;
   }
 
   synchronized boolean isEmpty() {
-    return busy == 0 && idle.isEmpty();
+    return busy == 0 && idle.isEmpty() && unloading.isEmpty();
   }
 
   /** Ends those that have waited long enough, and cleans up after those that have died. */
@@ -242,14 +344,19 @@ final class Children implements JobProcesses {
       if (idle.stream().filter(Children::isWarm).anyMatch(expired)) {
         mostBusy = busy; // so many were not needed
       }
+      unloading.stream().filter(expired).forEach(one -> one.child.kill());
     }
-    end(expired.or(one -> !one.child.isAlive()));
+    end(expired.and(Children::isWarm).or(one -> !one.child.isAlive()));
+    unload(expired.and(one -> !isWarm(one)));
   }
 
   void close() {
+    List<Idle> unfinished;
     synchronized (this) {
       closed = true;
+      unfinished = List.copyOf(unloading);
     }
+    unfinished.forEach(one -> one.child.end());
     endIdle();
   }
 

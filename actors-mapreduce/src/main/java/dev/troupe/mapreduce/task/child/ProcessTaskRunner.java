@@ -12,7 +12,6 @@ import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
-import dev.troupe.mapreduce.task.child.ChildOrder.Work;
 import dev.troupe.mapreduce.task.limits.Containers;
 import dev.troupe.mapreduce.task.limits.LimitSettings;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
@@ -45,10 +44,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs each task in a child JVM, of which there are as many as attempts at the same time. A child
- * that has loaded a user's classes serves only that job, or the stages of that pipeline. It ends
- * after a failure, after a task that leaves programs or temporary files behind, after a while
- * without a task, and with this process, however that ends. The programs that it has started end
- * with it.
+ * that has loaded a user's classes serves only that job, or the stages of that pipeline, until it
+ * has unloaded them. It ends after a failure, after a task or job that leaves something behind,
+ * after a while without a task, and with this process, however that ends. The programs that it has
+ * started end with it.
  */
 public final class ProcessTaskRunner implements TaskRunner {
 
@@ -69,7 +68,6 @@ public final class ProcessTaskRunner implements TaskRunner {
   private final Optional<Sandboxes> sandboxes;
   private final Containers containers;
   private volatile boolean cold = true;
-  private volatile Work lastWork = Work.TEXT;
   private final Map<AttemptId, Attempt> attempts = new ConcurrentHashMap<>();
   private final ExecutorService threads = Executors.newCachedThreadPool(new Daemons("troupe-task"));
   private final ScheduledExecutorService watch =
@@ -133,8 +131,9 @@ public final class ProcessTaskRunner implements TaskRunner {
         new Children(
             Files.createDirectories(folder.toAbsolutePath()),
             new ChildCommand(classPath),
-            settings.keepIdle(),
+            settings,
             keepWarm,
+            threads,
             sandboxes,
             containers);
     containers.onShortage(children::endIdle);
@@ -173,9 +172,7 @@ public final class ProcessTaskRunner implements TaskRunner {
   }
 
   private ChildOrder order(Optional<MapTask> map, Optional<ReduceTask> reduce) {
-    Work work = Work.of(map.map(MapTask::job).orElseGet(() -> reduce.orElseThrow().job()));
-    lastWork = work;
-    return new ChildOrder(map, reduce, Optional.empty(), settings.engine(), classPathJobs, work);
+    return new ChildOrder(map, reduce, Optional.empty(), settings.engine(), classPathJobs);
   }
 
   private <T> CompletionStage<T> start(
@@ -216,7 +213,7 @@ public final class ProcessTaskRunner implements TaskRunner {
   private ChildAnswer run(Attempt attempt, AttemptOutput.Log log) {
     String job = attempt.id().job();
     Optional<String> pipeline = attempt.order().pipeline();
-    Optional<String> owner = children.owner(pipeline.orElse(job), attempt.order().isBuiltIn());
+    Optional<String> owner = children.owner(attempt.order().owner(), attempt.order().isBuiltIn());
     Optional<String> user = JobOwner.of(job);
     boolean network =
         user.flatMap(name -> sandboxes.map(it -> it.allowsNetwork(name))).orElse(false);
@@ -288,7 +285,6 @@ public final class ProcessTaskRunner implements TaskRunner {
     try {
       attempts.values().forEach(attempt -> attempt.check(now));
       children.endExpired(now);
-      children.trainIfIdle(ChildOrder.toTrain(settings.engine(), lastWork), now);
       scheduleChecks();
     } catch (RuntimeException e) {
       // Whatever it was, the other attempts are looked after the next time.

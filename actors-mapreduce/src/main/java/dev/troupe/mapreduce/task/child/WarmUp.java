@@ -23,8 +23,8 @@ public final class WarmUp {
 
   /** Loads the classes of jobs and pipelines on Parquet, for the archive. */
   public static void tables() throws IOException, TaskFailure {
-    TableTraining.run(1, 1_000, () -> true);
-    PipelineTraining.loadClasses(() -> true);
+    SampleTables.run();
+    SamplePipelines.run();
   }
 
   /** Runs a job that is too small to mislead the JIT compiler about the job that follows. */

@@ -250,6 +250,13 @@ public final class Sandbox {
     }
   }
 
+  /** Removes the jars and side files of the last job. */
+  public void forgetJob() throws IOException {
+    forget(job);
+    jar = Optional.empty();
+    Folders.delete(outside(JARS));
+  }
+
   /** Whether its tasks have left no temporary file. */
   public boolean isClean() {
     return namesIn(TEMPORARY).isEmpty() && namesIn(TEMPORARY.getParent()).equals(mountPoints);

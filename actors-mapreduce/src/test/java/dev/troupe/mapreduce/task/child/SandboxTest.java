@@ -191,10 +191,16 @@ class SandboxTest {
         new Children(
             top.resolve("children"),
             new ChildCommand(List.of()),
+            ChildSettings.of(ConfigFactory.parseResources("reference.conf")),
             hour,
-            hour,
+            Runnable::run,
             Optional.of(sandboxes("")),
             new Containers(LimitSettings.WITHOUT_NODE, top));
+    // With two tasks at once, four warm JVMs may stay.
+    ChildDemand small = new ChildDemand(16, Optional.empty(), false);
+    List<ChildProcess> two =
+        List.of(children.take(Optional.empty(), small), children.take(Optional.empty(), small));
+    two.forEach(child -> children.giveBack(Optional.empty(), child, false));
     List<ChildProcess> taken = new ArrayList<>();
     for (Optional<String> user :
         List.of(

@@ -11,7 +11,6 @@ import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.jobs.InvertedIndex;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.AttemptId;
-import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.LocalFiles;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
@@ -21,7 +20,6 @@ import dev.troupe.mapreduce.task.TestJobs;
 import dev.troupe.mapreduce.task.limits.Containers;
 import dev.troupe.mapreduce.task.limits.LimitSettings;
 import dev.troupe.testing.Await;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -40,14 +38,11 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** JVMs that start before their job, in a folder with a colon in its name. */
 @Timeout(120)
@@ -163,8 +158,9 @@ class WarmChildrenTest {
     new Children(
             folder.resolve("children"),
             new ChildCommand(List.of()),
+            ChildSettings.of(ConfigFactory.parseResources("reference.conf")),
             LONG,
-            LONG,
+            Runnable::run,
             Optional.empty(),
             new Containers(LimitSettings.WITHOUT_NODE, folder))
         .endJob("far");
@@ -173,9 +169,9 @@ class WarmChildrenTest {
   }
 
   @Test
-  void theNextJobFindsAJvmThatHasSeenNoOtherJob() throws Exception {
+  void aJvmThatCannotUnloadItsJobIsReplacedBeforeTheNextJob() throws Exception {
     start(LONG);
-    runFromJar("first", BadMappers.CountsRuns.class);
+    runFromJar("first", Looks.class);
     assertThat(jvms()).hasSize(1);
     long used = jvms().get(0);
 
@@ -212,7 +208,7 @@ class WarmChildrenTest {
 
     runner.endJob("stage-2");
     runner.endJob(PIPELINE);
-    awaitAnother(used);
+    awaitAnother(used); // the mapper, which is on the class path here, still holds the loader
   }
 
   @Test
@@ -224,73 +220,8 @@ class WarmChildrenTest {
     assertThat(runFromJar("other", CountsLoaders.class)).doesNotContainKey("1 in " + used);
   }
 
-  private boolean trains() {
-    return Stream.of(folder.resolve("children").toFile().listFiles())
-        .map(child -> new File(child, "tmp").list())
-        .anyMatch(names -> names != null && Stream.of(names).anyMatch(n -> n.contains("training")));
-  }
-
   @Test
-  void aJobTakesAJvmFromItsTraining() throws Exception {
-    start(LONG);
-    runFromJar("first", BadMappers.CountsRuns.class);
-    long used = jvms().get(0);
-    runner.endJob("first");
-    long warm = awaitAnother(used);
-    Await.until("a training run", this::trains);
-
-    assertThat(runFromJar("second", BadMappers.CountsRuns.class)).containsKey("process " + warm);
-    assertThat(trains()).isFalse();
-    assertThat(runFromJar("second", BadMappers.CountsRuns.class)).containsKey("runs 2");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void noJvmTrainsWhileAJobRuns(boolean itsEndIsTold) throws Exception {
-    start(LONG);
-    Path parent = folder.resolve("children");
-    Children children =
-        new Children(
-            parent,
-            new ChildCommand(List.of()),
-            LONG,
-            LONG,
-            Optional.empty(),
-            new Containers(LimitSettings.WITHOUT_NODE, folder));
-    ChildOrder order =
-        ChildOrder.toTrain(new EngineSettings(1 << 20, 2, false), ChildOrder.Work.TEXT);
-    ChildProcess busy =
-        children.take(Optional.of("job"), new ChildDemand(32, Optional.empty(), false));
-    try {
-      children.endJob("another");
-      for (int look = 0; look < 200; look++) {
-        if (look == 150) { // its task ends, and it goes on elsewhere
-          children.assign(busy, "job", Optional.empty());
-          children.giveBack(Optional.of("job"), busy, true);
-        }
-        children.trainIfIdle(order, System.nanoTime() + Duration.ofSeconds(2).toNanos());
-        assertThat(trains()).isFalse();
-        Thread.sleep(20);
-      }
-      if (itsEndIsTold) {
-        children.endJob("job");
-      }
-      Duration pause = itsEndIsTold ? Duration.ofSeconds(2) : Children.LONGEST_PAUSE;
-      long later = System.nanoTime() + pause.toNanos();
-      Await.until(
-          "a training run",
-          () -> {
-            children.trainIfIdle(order, later);
-            return trains();
-          });
-    } finally {
-      children.close();
-      busy.end();
-    }
-  }
-
-  @Test
-  void aJvmStaysWarmUntilItLoadsAJar() throws Exception {
+  void aJvmStaysWarmUntilItsSystemClassLoaderTakesAJar() throws Exception {
     start(LONG);
     run("count", new WordCount(), Optional.empty());
     List<Long> first = jvms();

@@ -21,16 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/**
- * The {@link JitTraining} of a node whose last job had tables. One training run for both would
- * leave compiled code that suits neither.
- */
-final class TableTraining {
-  private static final int ROUNDS = 5;
-  private static final int ROWS = 40_000;
+/** Small jobs on Parquet, which load the classes of such jobs for the class archive. */
+final class SampleTables {
+  private static final int ROWS = 1_000;
   private static final LocalDate DAY = LocalDate.of(2026, 1, 1);
 
   /** Other writers make all columns optional. */
@@ -46,29 +41,23 @@ final class TableTraining {
 
   record Label(long id, String label) {}
 
-  private TableTraining() {}
+  private SampleTables() {}
 
-  /** Asks {@code goesOn} before each job. */
-  static void run(BooleanSupplier goesOn) throws IOException, TaskFailure {
-    run(ROUNDS, ROWS, goesOn);
-  }
-
-  static void run(int rounds, int rows, BooleanSupplier goesOn) throws IOException, TaskFailure {
-    try (TemporaryFolder folder = TemporaryFolder.named("troupe-training-")) {
-      Path table = generate(folder.path(), rows);
-      for (int i = 0; i < 2 * rounds && goesOn.getAsBoolean(); i++) {
-        Job sum =
-            job -> job.mapper(Amounts.class).combiner(DecimalSum.class).reducer(DecimalSum.class);
-        Job join = job -> job.join(Labels.class, "group", "id");
-        run(i % 2 == 0 ? sum : join, folder.path().resolve("output-" + i), table, table);
-      }
+  static void run() throws IOException, TaskFailure {
+    try (TemporaryFolder folder = TemporaryFolder.named("troupe-warm-up-")) {
+      Path table = generate(folder.path());
+      Job sum =
+          job -> job.mapper(Amounts.class).combiner(DecimalSum.class).reducer(DecimalSum.class);
+      run(sum, folder.path().resolve("sum"), table, table);
+      Job join = job -> job.join(Labels.class, "group", "id");
+      run(join, folder.path().resolve("join"), table, table);
     }
   }
 
   /** Writes a table of {@link Stored} rows into this folder. */
-  static Path generate(Path folder, int rows) throws IOException, TaskFailure {
+  static Path generate(Path folder) throws IOException, TaskFailure {
     Path table = folder.resolve("table");
-    Path count = Files.writeString(folder.resolve("count"), String.valueOf(rows));
+    Path count = Files.writeString(folder.resolve("count"), String.valueOf(ROWS));
     run(job -> job.mapper(Generate.class).mapOnly(), table, count);
     return table;
   }
@@ -78,7 +67,7 @@ final class TableTraining {
     List<String> paths = Stream.of(inputs).map(Path::toString).toList();
     LocalRunner.toEnd(
         JobBuilder.describe(job, paths, output.toString(), parameters, Optional.empty()),
-        TableTraining.class.getClassLoader());
+        SampleTables.class.getClassLoader());
   }
 
   static final class Generate implements Mapper<Long, String, Stored, Nothing> {

@@ -14,8 +14,8 @@ import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TemporaryFolder;
-import dev.troupe.mapreduce.task.child.TableTraining.Label;
-import dev.troupe.mapreduce.task.child.TableTraining.Row;
+import dev.troupe.mapreduce.task.child.SampleTables.Label;
+import dev.troupe.mapreduce.task.child.SampleTables.Row;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.math.BigDecimal;
@@ -23,49 +23,30 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 
-/** The {@link JitTraining} of a node whose last job was a pipeline's stage. */
-final class PipelineTraining {
-
-  private static final int ROUNDS = 5;
-  private static final int ROWS = 30_000;
-  private static final int FEW_ROWS = 1_000;
+/** Small pipelines, which load the classes of pipelines for the class archive. */
+final class SamplePipelines {
 
   record Total(String name, @Decimal(scale = 2) BigDecimal amount, double mean, long rows) {}
 
   record Labelled(long id, String label, @Decimal(scale = 2) BigDecimal amount, LocalDate day) {}
 
-  private PipelineTraining() {}
+  private SamplePipelines() {}
 
-  /** The first round is small, as a real task may have to wait while it runs uncompiled code. */
-  static void run(BooleanSupplier goesOn) throws IOException, TaskFailure {
-    loadClasses(goesOn);
-    run(ROUNDS, ROWS, goesOn);
-  }
-
-  static void loadClasses(BooleanSupplier goesOn) throws IOException, TaskFailure {
-    run(1, FEW_ROWS, goesOn);
-  }
-
-  private static void run(int rounds, int rows, BooleanSupplier goesOn)
-      throws IOException, TaskFailure {
-    if (!goesOn.getAsBoolean()) {
-      return;
-    }
-    List<Pipeline> all = List.of(PipelineTraining::totals, PipelineTraining::join);
-    try (TemporaryFolder folder = TemporaryFolder.named("troupe-training-")) {
-      Path table = TableTraining.generate(folder.path(), rows);
-      for (int i = 0; i < all.size() * rounds && goesOn.getAsBoolean(); i++) {
+  static void run() throws IOException, TaskFailure {
+    List<Pipeline> all = List.of(SamplePipelines::totals, SamplePipelines::join);
+    try (TemporaryFolder folder = TemporaryFolder.named("troupe-warm-up-")) {
+      Path table = SampleTables.generate(folder.path());
+      for (int i = 0; i < all.size(); i++) {
         LocalRunner.run(
-            all.get(i % all.size()),
+            all.get(i),
             List.of(table.toString()),
             folder.path().resolve("output-" + i).toString(),
             Map.of("job.reducers", "2"));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the training run is interrupted");
+      throw new InterruptedIOException("the warm-up is interrupted");
     }
   }
 

@@ -1,0 +1,100 @@
+package dev.troupe.mapreduce.task.reuse;
+
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.net.URLConnection;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TimeZone;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The settings and threads that a JVM had before its first job. A job can change these through the
+ * classes that {@link ClassRules} lets pass. Nothing is put back, since a class of the JDK may have
+ * read the changed value, and keeps it.
+ */
+@InternalApi
+public final class JvmState {
+
+  /** Troupe's classes and their compiled code take about 60 MiB, and its buffers 10. */
+  private static final long MOST_OUTSIDE_HEAP = 256L << 20;
+
+  /** Troupe's own objects take about 10 MiB, beside the caches that give way to a task. */
+  private static final long LEAST_HEAP_ALLOWED = 24L << 20;
+
+  private final WatchedProperties properties = WatchedProperties.install();
+  private final String zone = System.getProperty("user.timezone");
+  private final Map<String, Object> settings = settings();
+  private final Set<Thread> threads = Thread.getAllStackTraces().keySet();
+
+  private JvmState() {}
+
+  /** Notes the state that every job is to find. */
+  public static JvmState now() {
+    // A sandbox shows each job's jar under the same path, by which the JDK would cache it.
+    URLConnection.setDefaultUseCaches("jar", false);
+    return new JvmState();
+  }
+
+  private static Map<String, Object> settings() {
+    return Map.of(
+        "default locale",
+        List.of(
+            Locale.getDefault(),
+            Locale.getDefault(Locale.Category.FORMAT),
+            Locale.getDefault(Locale.Category.DISPLAY)),
+        "standard streams",
+        Arrays.asList(System.in, System.out, System.err),
+        "handler of uncaught exceptions",
+        Optional.ofNullable(Thread.getDefaultUncaughtExceptionHandler()));
+  }
+
+  /** Names one thing that differs now. */
+  Optional<String> change() {
+    Map<String, Object> now = settings();
+    return properties
+        .changed()
+        .map(name -> "the system property " + name)
+        .or(
+            () ->
+                settings.keySet().stream()
+                    .filter(name -> !settings.get(name).equals(now.get(name)))
+                    .map(name -> "a change of the " + name)
+                    .min(String::compareTo))
+        .or(() -> Optional.of("a change of the default time zone").filter(any -> !hasItsZone()))
+        .or(this::newThread);
+  }
+
+  private boolean hasItsZone() {
+    return TimeZone.getDefault().equals(TimeZone.getTimeZone(zone));
+  }
+
+  private Optional<String> newThread() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> !threads.contains(thread))
+        .map(thread -> "the thread " + thread.getName())
+        .findFirst();
+  }
+
+  /** After a collection: names memory that jobs have added up, such as interned strings. */
+  static Optional<String> growth() {
+    MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+    long heap = memory.getHeapMemoryUsage().getUsed();
+    long outside =
+        memory.getNonHeapMemoryUsage().getUsed()
+            + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                .filter(pool -> pool.getName().equals("direct"))
+                .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                .sum();
+    if (heap > Math.max(LEAST_HEAP_ALLOWED, Runtime.getRuntime().maxMemory() / 8)) {
+      return Optional.of((heap >> 20) + " MiB in the heap");
+    }
+    return Optional.of((outside >> 20) + " MiB outside the heap")
+        .filter(any -> outside > MOST_OUTSIDE_HEAP);
+  }
+}
