@@ -240,11 +240,7 @@ public final class JobRegistry
 
   private Effect<OfRegistry, RegistryState> onMessage(RegistryState state, ToRegistry message) {
     if (message instanceof WorkerReport report) {
-      List<String> ids = new ArrayList<>(state.jobs().keySet());
-      ids.addAll(pipelines.ids(state.jobs().values()));
-      network.send(
-          report.worker(),
-          new ReportSeen(report.life(), report.number(), List.copyOf(ids), JobFormat.CURRENT));
+      tellJobs(state, List.of(report));
       workers.take(report);
       coordinators.passOn(report);
       coordinators.preempt(standing);
@@ -266,6 +262,17 @@ public final class JobRegistry
       network.send(list.replyTo(), new Jobs(list.id(), standing.all(state)));
     }
     return Effect().none();
+  }
+
+  /** Answers these reports with the jobs and pipelines that have not ended. */
+  private void tellJobs(RegistryState state, List<WorkerReport> reports) {
+    List<String> ids = new ArrayList<>(state.jobs().keySet());
+    ids.addAll(pipelines.ids(state.jobs().values()));
+    List<String> all = List.copyOf(ids);
+    for (WorkerReport report : reports) {
+      network.send(
+          report.worker(), new ReportSeen(report.life(), report.number(), all, JobFormat.CURRENT));
+    }
   }
 
   // ---- jobs that come
@@ -414,6 +421,8 @@ public final class JobRegistry
               standing.remove(status.job());
               pipelines.ended(status);
               answers.tellEnd(after, status.job());
+              tellJobs(
+                  after, workers.reports()); // so their JVMs unload it before the next job comes
               cleaner.tidyUp();
               coordinators.stop(job);
             });

@@ -56,7 +56,7 @@ public final class KnownWorkers {
         .toList();
   }
 
-  List<WorkerReport> reports() {
+  public List<WorkerReport> reports() {
     return heardWithin(timeout);
   }
 

@@ -41,7 +41,7 @@ final class Children implements JobProcesses {
   /** A task waits so long for a JVM that unloads its job: a new one would cost it more. */
   private static final Duration FOR_UNLOADING = Duration.ofSeconds(1);
 
-  /** A worker hears of a job's end at the latest when it has reported the next job's first task. */
+  /** A chain's next job may overtake the news that its last one has ended. */
   private static final Duration FOR_END_OF_JOB = Duration.ofMillis(100);
 
   /** Enough for two users, or two sizes of heap, in turn. */

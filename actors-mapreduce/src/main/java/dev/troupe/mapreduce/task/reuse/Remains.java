@@ -19,7 +19,7 @@ public final class Remains {
   public static final Remains NONE = new Remains(Optional.empty(), null);
 
   /** The JIT compiler holds a class while it compiles one of its methods. */
-  private static final List<Integer> PAUSES_MILLIS = List.of(0, 20, 100, 400, 1_000);
+  private static final List<Integer> PAUSES_MILLIS = List.of(0, 20, 100, 400, 1_000, 3_000);
 
   private final Optional<String> known;
 
@@ -55,12 +55,12 @@ public final class Remains {
    */
   private static void displaceCachedTypes() {
     ClassLoader passing = new ClassLoader(null) {};
-    Class<?> type = Proxy.newProxyInstance(passing, new Class<?>[0], (a, b, c) -> null).getClass();
-    MethodHandle component = MethodHandles.identity(type);
+    Class<?> other = Proxy.newProxyInstance(passing, new Class<?>[0], (a, b, c) -> null).getClass();
+    MethodHandle component = MethodHandles.identity(other);
     try {
       for (String method : List.of("equals", "hashCode", "toString")) {
         ObjectMethods.bootstrap(
-            MethodHandles.lookup(), method, MethodHandle.class, type, "self", component);
+            MethodHandles.lookup(), method, MethodHandle.class, other, "self", component);
       }
     } catch (Throwable ofAnotherJdk) {
       // The job's loader may then stay, which only ends this JVM.
