@@ -1,5 +1,6 @@
 package dev.troupe.app.users;
 
+import com.typesafe.config.Config;
 import dev.troupe.app.users.UserProtocol.ChangeUsers;
 import dev.troupe.app.users.UserProtocol.GroupExists;
 import dev.troupe.app.users.UserProtocol.ListUsers;
@@ -101,7 +102,10 @@ public final class ClusterUsers {
   /** Call it before any port opens, and before the node speaks to another one. */
   public static ClusterUsers start(ActorSystem<?> system, UserHost host, Path data)
       throws IOException {
-    SeedFile seedFile = SeedFile.read(system.settings().config().getString(SeedFile.SETTING));
+    Config config = system.settings().config();
+    SeedFile seedFile =
+        SeedFile.read(
+            config.getString(SeedFile.SETTING), config.getString(SeedFile.FOLDER_SETTING), data);
     UserList seed = seedFile.list();
     TroupeJournal.get(system); // a damaged one ends the start, rather than the actor
     PortUsers ports = new PortUsers(Users.get(system), data);
@@ -233,7 +237,10 @@ public final class ClusterUsers {
         .thenApply(changed -> changed.with(notes(change)));
   }
 
-  private static List<String> notes(UserChange change) {
+  private List<String> notes(UserChange change) {
+    if (change.kind() != UserChange.Kind.ADD && !change.kind().isOfRestore()) {
+      return seedFile.warningFor(change.users().get(0).name()).stream().toList();
+    }
     return change.users().stream()
         .filter(user -> change.kind() == UserChange.Kind.ADD && !user.tag().isEmpty())
         .map(

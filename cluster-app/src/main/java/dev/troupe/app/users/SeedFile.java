@@ -20,11 +20,14 @@ import java.util.Set;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file with a cluster's first users. It outlives the node's data, so the node notes beside it
- * what has become of those users, and a cluster that starts anew begins with that.
+ * The file with a cluster's first users. It outlives the node's data, so the node notes in a second
+ * file what has become of those users, and a cluster that starts anew begins with that.
  */
 final class SeedFile {
   static final String SETTING = "troupe.users.seed-file";
+  static final String FOLDER_SETTING = "troupe.users.seed-changes-folder";
+
+  private static final String CHANGES = "users.seed.changes";
 
   /** {@code init} dates its certificates back by so much. */
   private static final Duration BACKDATING = Duration.ofDays(1);
@@ -32,35 +35,47 @@ final class SeedFile {
   private static final Instant LONG_AGO = Instant.ofEpochSecond(1);
 
   /**
-   * The content of the file beside it.
+   * The content of the second file.
    *
    * @param seed the id of the seed's list, since another {@code init} may replace that file
    */
   record Changes(long seed, UserState state) {}
 
   private final Path file;
+  private final Path changesFile;
+  private final boolean outlivesData;
   private final UserList original;
   private UserList current;
 
-  private SeedFile(Path file, UserList original) {
+  private SeedFile(Path file, String folder, Path data, UserList original) {
     this.file = file;
+    this.outlivesData = !folder.isEmpty();
+    this.changesFile = (outlivesData ? Path.of(folder) : data).toAbsolutePath().resolve(CHANGES);
     this.original = original;
     this.current = original;
   }
 
-  /** Takes the value of the setting, which may be empty. */
-  static SeedFile read(String name) throws IOException {
+  /** Takes the values of the two settings, which may be empty, and the node's folder. */
+  static SeedFile read(String name, String folder, Path data) throws IOException {
     if (name.isEmpty()) {
-      return new SeedFile(Path.of(name), UserList.BLANK);
+      return new SeedFile(Path.of(name), folder, data, UserList.BLANK);
+    } else if (!folder.isEmpty()
+        && !(Files.isDirectory(Path.of(folder)) && Files.isWritable(Path.of(folder)))) {
+      throw new IOException(
+          folder + " is no folder that the node may write; see " + FOLDER_SETTING);
     }
     Path reading = Path.of(name);
     try {
-      SeedFile seed = new SeedFile(reading, UserList.seed(Files.readString(reading)));
-      reading = seed.changesFile();
-      if (Files.exists(reading)) {
-        Changes changes = UserJson.read(Files.readString(reading), Changes.class);
-        if (changes.seed() == seed.original.id()) {
-          seed.current = seed.listOf(changes.state());
+      SeedFile seed = new SeedFile(reading, folder, data, UserList.seed(Files.readString(reading)));
+      // Release 0.5 wrote beside the seed.
+      for (Path noted : List.of(seed.changesFile, Path.of(name + ".changes"))) {
+        reading = noted;
+        if (Files.exists(noted)) {
+          Changes changes = UserJson.read(Files.readString(noted), Changes.class);
+          if (changes.seed() == seed.original.id()) {
+            seed.current = seed.listOf(changes.state());
+            break;
+          }
         }
       }
       return seed;
@@ -75,8 +90,13 @@ final class SeedFile {
     return current;
   }
 
-  private Path changesFile() {
-    return Path.of(file + ".changes");
+  /** What the administrator should know who ends a secret or a right of this user. */
+  Optional<String> warningFor(String user) {
+    return outlivesData || !original.state().byName().containsKey(user)
+        ? Optional.empty()
+        : Optional.of(
+            "if the cluster loses all its data, %s is again as in %s until a restore; %s on another disk prevents that"
+                .formatted(user, file, FOLDER_SETTING));
   }
 
   private UserList listOf(UserState state) {
@@ -107,12 +127,12 @@ final class SeedFile {
 
   private void write(Changes changes) {
     try {
-      Path folder = file.toAbsolutePath().getParent();
+      Path folder = changesFile.getParent();
       Path draft = Files.createTempFile(folder, "users", ".new"); // for its owner alone
       try {
         Files.writeString(
             draft, UserJson.write(changes), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-        Files.move(draft, changesFile(), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(draft, changesFile, StandardCopyOption.ATOMIC_MOVE);
         Disk.real().syncFolder(folder);
       } finally {
         Files.deleteIfExists(draft);
@@ -120,8 +140,8 @@ final class SeedFile {
     } catch (IOException e) {
       LoggerFactory.getLogger(SeedFile.class)
           .warn(
-              "cannot write {}: {}. If all data are lost, the first secrets in {} hold again until a restore; move that file to a folder that the node may write",
-              changesFile(),
+              "cannot write {}: {}. If all data are lost, the first secrets in {} hold again until a restore",
+              changesFile,
               e.toString(),
               file);
     }
