@@ -45,12 +45,21 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${project.basedir}/conf/dashboard.json</source>
+      <outputDirectory>conf</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.basedir}/../../cluster-app/src/main/resources/troupe-template.conf</source>
       <outputDirectory>conf</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.basedir}/../../LICENSE</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/../../NOTICE</source>
       <fileMode>0644</fileMode>
     </file>
   </files>
@@ -69,6 +78,8 @@
       <includes>
         <include>README.md</include>
         <include>CONTRIBUTING.md</include>
+        <include>SECURITY.md</include>
+        <include>NOTICE</include>
         <include>docs/*.md</include>
         <include>docs/*/*.md</include>
         <include>docs/*/*.png</include>
@@ -133,6 +144,7 @@
         <include>foundation/testkit/src/test/java/dev/troupe/testkit/example/LedgerTest.java</include>
         <include>packaging/distribution/Dockerfile</include>
         <include>packaging/distribution/conf/alerts.yml</include>
+        <include>packaging/distribution/conf/dashboard.json</include>
         <include>pom.xml</include>
         <include>scripts/trials/redis-suite/differences.txt</include>
         <include>scripts/trials/zookeeper-suite/zookeeper-classes.txt</include>

@@ -161,6 +161,16 @@
                   <dst>/lib/systemd/system/troupe-mount@.service</dst>
                 </data>
                 <data>
+                  <type>file</type>
+                  <src>${project.basedir}/debian/troupe-backup.service</src>
+                  <dst>/lib/systemd/system/troupe-backup.service</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/debian/troupe-backup.timer</src>
+                  <dst>/lib/systemd/system/troupe-backup.timer</dst>
+                </data>
+                <data>
                   <type>link</type>
                   <linkName>/sbin/mount.fuse.troupe</linkName>
                   <linkTarget>/usr/share/troupe/bin/mount.fuse.troupe</linkTarget>
@@ -174,6 +184,11 @@
                   <type>file</type>
                   <src>${project.basedir}/../../LICENSE</src>
                   <dst>/usr/share/doc/troupe/copyright</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/../../NOTICE</src>
+                  <dst>/usr/share/doc/troupe/NOTICE</dst>
                 </data>
               </dataSet>
             </configuration>

@@ -88,3 +88,12 @@ groups:
         annotations:
           summary: "The certificate {{ $labels.of }} of {{ $labels.instance }} has less than 30 days left"
           description: "Run `troupe init renew` or ask your authority, and copy the files."
+
+      # Only the nodes that a backup reaches know of it, so their last values count for a day.
+      - alert: TroupeBackupOld
+        expr: time() - max by (job) (max_over_time(troupe_backup_last_success_seconds[1d])) > 26 * 3600
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster has had no good backup for 26 hours, or never"
+          description: "Read `journalctl -u troupe-backup`, or enable troupe-backup.timer on one machine."

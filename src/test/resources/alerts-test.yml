@@ -44,3 +44,16 @@ tests:
           - {labels: '{alertname="TroupeChangesLost",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupePartitionsLackCopies",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupeCertificateExpires",instance="ill"}', value: 1}
+  # n2 hears of no backup. "well" has one at 20 h, whose node then goes down; "ill" has its last at 1 h.
+  - interval: 5m
+    input_series:
+      - {series: 'troupe_backup_last_success_seconds{job="well",instance="n1"}', values: 0+0x240 72000+0x12}
+      - {series: 'troupe_backup_last_success_seconds{job="well",instance="n2"}', values: 0+0x340}
+      - {series: 'troupe_backup_last_success_seconds{job="ill",instance="n1"}', values: 0+0x12 3600+0x328}
+      - {series: 'troupe_backup_last_success_seconds{job="never",instance="n1"}', values: 0+0x340}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 28h
+        exp_samples:
+          - {labels: '{alertname="TroupeBackupOld",job="ill"}', value: 1}
+          - {labels: '{alertname="TroupeBackupOld",job="never"}', value: 1}

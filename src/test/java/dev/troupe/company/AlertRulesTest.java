@@ -38,7 +38,7 @@ class AlertRulesTest {
     promtool("test", ProjectFiles.ROOT.resolve("src/test/resources/alerts-test.yml"));
   }
 
-  private static void promtool(String verb, Path file) throws Exception {
+  static void promtool(String verb, Path file) throws Exception {
     Process tool;
     try {
       tool =

@@ -14,6 +14,7 @@ import dev.troupe.app.backup.LiveCluster;
 import dev.troupe.app.backup.Report;
 import dev.troupe.app.backup.Selection;
 import dev.troupe.app.kv.StoreClient;
+import dev.troupe.app.ops.client.LastBackup;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.app.zookeeper.cli.ZkCommand;
 import java.io.IOException;
@@ -40,6 +41,9 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
                       ? String.format(Locale.ROOT, "%,d bytes", report.bytes())
                       : String.format(Locale.ROOT, "%,d bytes copied", report.copied()));
       new FolderSave(folder, cluster, printer).run(chosen(), keep, force);
+    }
+    if (chosen().isEmpty() && !command.result.has("failed")) {
+      LastBackup.report(cluster.known(), screen::line);
     }
   }
 

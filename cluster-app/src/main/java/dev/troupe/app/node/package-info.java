@@ -18,10 +18,12 @@
  *   <li>{@code store.revision-N} and {@code zookeeper.longWrites} mark that all members understand
  *       newer commands, or writes of over 1 MiB. {@code users.user-ids} marks that all voters keep
  *       the ids of users.
- *   <li>{@code craq.secret}, {@code aurora.secret}, {@code vm.secret}, {@code audit.secret} and
- *       {@code sftp-keys.secret} admit commands.
+ *   <li>{@code craq.secret}, {@code aurora.secret}, {@code vm.secret}, {@code audit.secret}, {@code
+ *       backup.secret} and {@code sftp-keys.secret} admit commands. {@code last-backup} has the
+ *       time of the last good backup.
  *   <li>{@code node.user} has the login of local commands. {@code users.new-journal} marks a
- *       journal that may be younger than the first user.
+ *       journal that may be younger than the first user. {@code users.seed.changes} tells what has
+ *       become of the users of the seed file.
  *   <li>A voter has {@code voter-id}, by which other nodes recognise their cluster, and {@code
  *       non-voters.json}, which lists those that hold data or were removed.
  *   <li>A node without a vote has the voters' addresses in {@code voters}, their ids in {@code

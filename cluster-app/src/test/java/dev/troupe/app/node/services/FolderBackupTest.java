@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.node.AllServices;
+import dev.troupe.app.node.Commands;
 import dev.troupe.app.node.NodesInThisJvm;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -92,6 +94,16 @@ class FolderBackupTest {
 
   private JsonNode json(String line) throws IOException {
     return Json.MAPPER.readTree(troupe(0, line + " --json"));
+  }
+
+  private double lastGoodBackup() throws Exception {
+    return Commands.send(nodes.places().get(0), "GET", "/metrics")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith("troupe_backup_last_success_seconds "))
+        .mapToDouble(line -> Double.parseDouble(line.split(" ", -1)[1]))
+        .findFirst()
+        .orElseThrow();
   }
 
   private Gfs gfs() {
@@ -173,6 +185,7 @@ class FolderBackupTest {
     troupe(0, "gfs quota set /over --bytes 1 --files 7");
     troupe(0, "gfs quota set /pay --files 100");
     troupe(0, "backup --only gfs,frangipani ~/bak");
+    assertThat(lastGoodBackup()).as("after a backup of some services").isZero();
     troupe(0, "gfs quota set /pay --files 2");
     troupe(0, "gfs quota clear /over");
     await(gfs().deleteForGood("/over", true));
@@ -197,7 +210,9 @@ class FolderBackupTest {
   void laterBackupsCopyOnlyWhatIsNewAndTheLastOneIsRestored() throws Exception {
     startAnew("old", "");
     fill();
+    long began = Instant.now().getEpochSecond();
     JsonNode first = json("backup --all ~/bak");
+    assertThat((long) lastGoodBackup()).isBetween(began, Instant.now().getEpochSecond());
     assertThat(first.at("/gfs/copiedBytes").asLong()).isGreaterThan(5 * CHUNK);
     assertThat(first.at("/frangipani/copiedBytes").asLong()).isBetween((long) CHUNK, 2L * CHUNK);
     assertThat(first.at("/store/keys").asLong()).isEqualTo(1);
@@ -418,7 +433,7 @@ class FolderBackupTest {
     troupe(0, "backup ~/keys.bak --config ~/other.conf");
   }
 
-  private void goesOnAfterFailures() throws IOException {
+  private void goesOnAfterFailures() throws Exception {
     for (int i = 0; i < 80; i++) { // too many names for a snapshot
       await(gfs().mkdirs("/many/" + i));
     }
@@ -427,9 +442,11 @@ class FolderBackupTest {
         Files.createDirectories(here.resolve("bak/frangipani")).resolve("pieces"), "in the way");
     Files.writeString(fs("/file"), "text");
     syncFs();
+    double lastGood = lastGoodBackup();
     assertThat(troupe(1, "backup --all ~/bak"))
         .contains("troupe: frangipani:", "gfs: no snapshot")
         .doesNotContain("not saved");
+    assertThat(lastGoodBackup()).isEqualTo(lastGood);
     assertThat(troupe(0, "backup --list ~/bak"))
         .contains("gfs 11 files; frangipani FAILED; store 1 keys; zookeeper 0 znodes");
     assertThat(troupe(1, "restore --check ~/bak")).contains("its backup had failed");

@@ -1,0 +1,34 @@
+package dev.troupe.app.ops.client;
+
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.ops.StatusClient;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
+
+/** A command's report of a good backup to the nodes, whose metrics show its time. */
+@InternalApi
+public final class LastBackup {
+  public static final String NAME = "backup";
+  public static final String DONE = "/backup/done";
+
+  private LastBackup() {}
+
+  /** A failure is only a warning, since the backup is good. */
+  public static void report(KnownCluster cluster, Consumer<String> warnings) {
+    for (NodeView node : new StatusClient().ask(cluster.places())) {
+      // The releases without a version lack the route.
+      if (node.status().filter(it -> it.path("build").has("version")).isPresent()) {
+        try {
+          new ServiceClient(node.place(), NAME).call(DONE);
+        } catch (IOException | CommandFailure e) {
+          warnings.accept(
+              "warning: the metrics of %s may lack this backup: %s"
+                  .formatted(node.place().name(), e.getMessage()));
+        }
+      }
+    }
+  }
+}
