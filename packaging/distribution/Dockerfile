@@ -1,13 +1,15 @@
 # One node, from the archive that `mvn package` has made (docs/start/install.md):
 #   docker build -t troupe packaging/distribution
-FROM debian:bookworm-slim AS unpacked
+ARG BASE=debian:bookworm-slim
+FROM $BASE AS unpacked
 ADD target/troupe-*.tar.gz /unpacked/
 # Fails if target has the archives of several versions.
 RUN mv -T /unpacked/troupe-* /opt/troupe
 
-FROM debian:bookworm-slim
+FROM $BASE
+# bubblewrap is the sandbox of users' jobs.
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends openjdk-17-jre-headless curl tini \
+    && apt-get install -y --no-install-recommends openjdk-17-jre-headless bubblewrap curl tini \
     && rm -rf /var/lib/apt/lists/*
 COPY --from=unpacked /opt/troupe /opt/troupe
 RUN useradd --uid 7410 --user-group --home-dir /var/lib/troupe --shell /usr/sbin/nologin troupe \
