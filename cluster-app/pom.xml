@@ -253,6 +253,15 @@
   <!-- What `./troupe` runs: target/cluster-app.jar, which names target/troupe/lib/*.jar. -->
   <build>
     <finalName>cluster-app</finalName>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -272,7 +281,6 @@
           <archive>
             <manifest>
               <mainClass>dev.troupe.app.Main</mainClass>
-              <!-- The version that the command line prints. -->
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               <addClasspath>true</addClasspath>
               <classpathPrefix>troupe/lib/</classpathPrefix>
@@ -303,6 +311,19 @@
                   <destFileName>pekko-discovery.jar</destFileName>
                 </artifactItem>
               </artifactItems>
+            </configuration>
+          </execution>
+          <!-- ReleaseTest compares these with NOTICE. -->
+          <execution>
+            <id>shipped-libraries</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>dev.troupe</excludeGroupIds>
+              <outputFile>${project.build.directory}/shipped-libraries</outputFile>
             </configuration>
           </execution>
           <execution>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.ops.BuildInfo;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +29,7 @@ final class StatusContract {
     assertThat(node.path("pid").isIntegralNumber()).as("pid of %s", node).isTrue();
     assertThat(node.path("reachable").booleanValue()).as("reachable of %s", node).isTrue();
     assertThat(node.at("/build/format").isInt()).as("format of %s", node).isTrue();
+    assertThat(node.at("/build/version").textValue()).isEqualTo(BuildInfo.current().versionText());
     assertThat(node.path("groups")).isNotEmpty().allSatisfy(StatusContract::assertMember);
     assertThat(node.path("services")).isNotEmpty().allSatisfy(StatusContract::assertService);
   }
@@ -44,7 +46,7 @@ final class StatusContract {
   private static void assertNode(JsonNode node) {
     assertKeys(
         node, "name", "pid", "data", "ports", "reachable", "groups", "services", "disks", "build");
-    assertKeys(node.path("build"), "commit", "date", "format");
+    assertKeys(node.path("build"), "version", "commit", "date", "format");
     assertThat(node.path("name").isTextual()).as("name of %s", node).isTrue();
     assertThat(node.path("data").isTextual()).as("data of %s", node).isTrue();
     assertThat(node.path("reachable").isBoolean()).as("reachable of %s", node).isTrue();

@@ -1,11 +1,10 @@
 package dev.troupe.app.cli;
 
 import dev.troupe.app.ops.BuildInfo;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
 
-/** Answers {@code --version} with the version in the jar's manifest, and with the build. */
+/** Answers {@code --version} with the version, and with the build. */
 final class Version implements IVersionProvider {
 
   /**
@@ -22,7 +21,6 @@ final class Version implements IVersionProvider {
 
   @Override
   public String[] getVersion() {
-    String version = Version.class.getPackage().getImplementationVersion();
-    return new String[] {"troupe " + Optional.ofNullable(version).orElse("(not from a jar)")};
+    return new String[] {"troupe " + BuildInfo.current().versionText()};
   }
 }

@@ -11,14 +11,19 @@ import java.util.Properties;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * Identifies a build of Troupe, since all releases have the same Maven version.
+ * Identifies a build of Troupe.
  *
+ * @param version the number of its release; empty if a node does not report it
  * @param commit abbreviated; empty if it was not built in a Git clone
  * @param date the commit's day in UTC, so that builds are reproducible
  * @param format the version of stored data and messages; empty if a node does not report it
  */
 @InternalApi
-public record BuildInfo(Optional<String> commit, Optional<String> date, Optional<Integer> format) {
+public record BuildInfo(
+    Optional<String> version,
+    Optional<String> commit,
+    Optional<String> date,
+    Optional<Integer> format) {
 
   /** Rises with each release that writes what the last cannot read; see the upgrade page. */
   static final int FORMAT = 6;
@@ -32,21 +37,24 @@ public record BuildInfo(Optional<String> commit, Optional<String> date, Optional
   }
 
   private static BuildInfo load() {
-    Properties git = new Properties();
-    try (InputStream in = BuildInfo.class.getResourceAsStream("git.properties")) {
-      if (in != null) {
-        git.load(in);
+    Properties build = new Properties();
+    for (String file : List.of("version.properties", "git.properties")) {
+      try (InputStream in = BuildInfo.class.getResourceAsStream(file)) {
+        if (in != null) {
+          build.load(in);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
-    return ofGit(git);
+    return of(build);
   }
 
-  static BuildInfo ofGit(Properties git) {
+  static BuildInfo of(Properties build) {
     return new BuildInfo(
-        matching(git.getProperty("git.commit.id.abbrev"), "[0-9a-f]+"),
-        matching(git.getProperty("git.commit.time"), "\\d{4}-\\d\\d-\\d\\d"),
+        Optional.ofNullable(build.getProperty("version")),
+        matching(build.getProperty("git.commit.id.abbrev"), "[0-9a-f]+"),
+        matching(build.getProperty("git.commit.time"), "\\d{4}-\\d\\d-\\d\\d"),
         Optional.of(FORMAT));
   }
 
@@ -54,29 +62,43 @@ public record BuildInfo(Optional<String> commit, Optional<String> date, Optional
     return Optional.ofNullable(value).filter(it -> it.matches(pattern));
   }
 
+  /** The releases before 0.6.0 report no version, and are numbered by their formats. */
   static BuildInfo ofJson(JsonNode build) {
+    Optional<Integer> format =
+        Optional.of(build.path("format")).filter(JsonNode::isInt).map(JsonNode::intValue);
     return new BuildInfo(
+        Optional.ofNullable(build.path("version").textValue())
+            .or(() -> format.map(it -> "0." + it)),
         Optional.ofNullable(build.path("commit").textValue()),
         Optional.ofNullable(build.path("date").textValue()),
-        Optional.of(build.path("format")).filter(JsonNode::isInt).map(JsonNode::intValue));
+        format);
   }
 
   /** The field {@code build} of a node's status, with null for each unknown value. */
   public JsonNode json() {
     return JsonNodeFactory.instance
         .objectNode()
+        .put("version", version.orElse(null))
         .put("commit", commit.orElse(null))
         .put("date", date.orElse(null))
         .put("format", format.orElse(null));
   }
 
-  /** One line for people. */
+  /** The version for people. */
+  public String versionText() {
+    return version.orElse(UNKNOWN);
+  }
+
+  /** All but the version, in one line for people. */
   public String text() {
-    return "commit %s, date %s, format %s".formatted(cells().toArray());
+    return "commit %s, date %s, format %s".formatted(cells().subList(0, 3).toArray());
   }
 
   List<String> cells() {
     return List.of(
-        commit.orElse(UNKNOWN), date.orElse(UNKNOWN), format.map(String::valueOf).orElse(UNKNOWN));
+        commit.orElse(UNKNOWN),
+        date.orElse(UNKNOWN),
+        format.map(String::valueOf).orElse(UNKNOWN),
+        versionText());
   }
 }

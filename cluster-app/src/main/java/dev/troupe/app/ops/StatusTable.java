@@ -46,7 +46,7 @@ public final class StatusTable {
 
   private static List<List<String>> builds(ClusterView view) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("NODE", "BUILD", "DATE", "FORMAT"));
+    rows.add(List.of("NODE", "BUILD", "DATE", "FORMAT", "VERSION"));
     for (NodeView node : view.nodes()) {
       rows.add(
           Stream.concat(Stream.of(node.place().name()), node.build().cells().stream()).toList());

@@ -214,8 +214,7 @@ class CommandLineTest {
   @Test
   void theVersionIsNotTypedAgain() {
     assertThat(run("--version")).isEqualTo(ExitCode.OK);
-    // Tests run from a folder of classes; the jar's manifest has the version.
-    assertThat(out.toString().trim()).isEqualTo("troupe (not from a jar)");
+    assertThat(out.toString().trim()).matches("troupe \\d+\\.\\d+\\.\\d+\\S*");
     assertThat(err.toString().trim()).matches("commit \\w+, date [-\\w]+, format \\d+");
   }
 

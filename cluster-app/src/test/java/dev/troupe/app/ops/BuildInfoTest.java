@@ -10,9 +10,10 @@ class BuildInfoTest {
 
   private static BuildInfo built(String commit, String date) {
     Properties git = new Properties();
+    git.setProperty("version", "7.8.9");
     git.setProperty("git.commit.id.abbrev", commit);
     git.setProperty("git.commit.time", date);
-    return BuildInfo.ofGit(git);
+    return BuildInfo.of(git);
   }
 
   @Test
@@ -24,8 +25,17 @@ class BuildInfoTest {
   }
 
   @Test
-  void withoutGitOnlyTheFormatIsKnown() {
-    BuildInfo build = BuildInfo.ofGit(new Properties());
+  void anEarlierReleaseIsNumberedByItsFormat() {
+    assertThat(BuildInfo.ofJson(Json.MAPPER.createObjectNode().put("format", 5)).version())
+        .contains("0.5");
+    assertThat(BuildInfo.ofJson(Json.MAPPER.createObjectNode()).version()).isEmpty();
+  }
+
+  @Test
+  void withoutGitOnlyTheVersionAndFormatAreKnown() {
+    Properties version = new Properties();
+    version.setProperty("version", "7.8.9");
+    BuildInfo build = BuildInfo.of(version);
     assertThat(build.text()).isEqualTo("commit unknown, date unknown, format " + BuildInfo.FORMAT);
     assertThat(BuildInfo.ofJson(build.json())).isEqualTo(build);
     assertThat(built("${git.commit.id.abbrev}", "")).isEqualTo(build);

@@ -55,17 +55,17 @@ class ClusterViewTest {
                  "leader": "n1", "commit": 17, "applied": 17, "lag": 0,
                  "roleSince": "2026-01-02T03:04:05.678Z",
                  "leaderSince": "2026-01-02T03:04:05.678Z", "membersSince": null}], "services": {}, "disks": [],
-               "build": {"commit": null, "date": null, "format": null}},
+               "build": {"version": null, "commit": null, "date": null, "format": null}},
               {"name": "n2", "pid": 102, "data": "/data/n2",
                "ports": {"redis": 7420, "http": 7421, "cluster": 7422, "data": 7423, "sftp": 7424, "zookeeper": 7425, "slots": 7426, "webhdfs": 7428, "memcached": 7429, "sql": 17420, "hrana": 17421}, "reachable": true,
                "groups": [{"group": "kv", "member": "n2", "role": "follower", "term": 3,
                  "leader": "n1", "commit": 16, "applied": 12, "lag": 5,
                  "roleSince": null, "leaderSince": null, "membersSince": null}], "services": {}, "disks": [],
-               "build": {"commit": null, "date": null, "format": null}},
+               "build": {"version": null, "commit": null, "date": null, "format": null}},
               {"name": "n3", "pid": null, "data": "/data/n3",
                "ports": {"redis": 7430, "http": 7431, "cluster": 7432, "data": 7433, "sftp": 7434, "zookeeper": 7435, "slots": 7436, "webhdfs": 7438, "memcached": 7439, "sql": 17430, "hrana": 17431}, "reachable": false,
                "groups": [], "services": {}, "disks": [],
-               "build": {"commit": null, "date": null, "format": null}}]}
+               "build": {"version": null, "commit": null, "date": null, "format": null}}]}
             """);
     assertThat(Json.MAPPER.readTree(view.json().toString())).isEqualTo(expected);
     assertThat(view.exitCode()).isEqualTo(ExitCode.DEGRADED);
@@ -189,7 +189,8 @@ class ClusterViewTest {
 
   @Test
   void eachNodeShowsItsOwnBuildAndAnOlderOneUnknown() throws Exception {
-    String build = "{\"commit\":\"0123abcd\",\"date\":\"2026-03-04\",\"format\":7}";
+    String build =
+        "{\"version\":\"0.7.1\",\"commit\":\"0123abcd\",\"date\":\"2026-03-04\",\"format\":7}";
     NodeView newer =
         with(
             node(1, "leader", 3, "\"n1\"", 17, 17),
@@ -198,8 +199,8 @@ class ClusterViewTest {
     ClusterView view = new ClusterView(List.of(newer, node(2, "follower", 3, "\"n1\"", 17, 17)));
     assertThat(view.json().at("/nodes/0/build")).hasToString(build);
     assertThat(StatusTable.of(view))
-        .containsPattern("n1 +0123abcd +2026-03-04 +7\n")
-        .containsPattern("n2 +unknown +unknown +unknown\n");
+        .containsPattern("n1 +0123abcd +2026-03-04 +7 +0.7.1\n")
+        .containsPattern("n2 +unknown +unknown +unknown +unknown\n");
   }
 
   private static NodeView with(NodeView node, String path, String value) throws Exception {

@@ -135,7 +135,10 @@ class PageInBrowserTest {
     open(0, "");
     browser.awaitText("served by n1", "all is well", "2 of 2", "no vote", "free", "Leaders");
     BuildInfo build = BuildInfo.current();
-    browser.awaitText(build.commit().orElse("unknown"), "format " + build.format().orElseThrow());
+    browser.awaitText(
+        build.version().orElseThrow(),
+        build.commit().orElse(""),
+        "format " + build.format().orElseThrow());
     check("cluster");
     browser.resize(1400, 900);
     assertThat(browser.eval(BROKEN_WORDS)).isEmpty();

@@ -69,9 +69,10 @@ function disk(node, { folder, totalBytes, freeBytes, systems }) {
   ];
 }
 
-function build({ commit, date, format } = {}) {
-  return h('span', { class: 'build' }, commit ?? 'unknown',
-    [date, format && `format ${format}`].filter(Boolean).map(it => h('small', { class: 'detail' }, it)));
+// The releases before 0.6.0 report no version, and are numbered by their formats.
+function build({ version, commit, date, format } = {}) {
+  return h('span', { class: 'build' }, version ?? (format ? `0.${format}` : 'unknown'),
+    [commit, date, format && `format ${format}`].filter(Boolean).map(it => h('small', { class: 'detail' }, it)));
 }
 
 function row(node, here) {
