@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import dev.troupe.mapreduce.task.table.RangeCut;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -59,17 +60,23 @@ public record GfsSplits(Gfs gfs) {
 
   /** The ranges that the cut chooses, as a task's input has them. */
   public Source<ByteString, NotUsed> ranges(Split split, RangeCut cut) {
-    return from(split, file -> ranges(file, cut));
+    return from(split, file -> chosen(file, cut).flatMapConcat(ranges -> copied(file, ranges)));
   }
 
-  private Source<ByteString, NotUsed> ranges(FileStatus file, RangeCut cut) {
+  /** Each range behind its header. */
+  Source<ByteString, NotUsed> copied(FileStatus file, List<RandomInput.Range> ranges) {
+    return Source.from(ranges)
+        .flatMapConcat(
+            range ->
+                gfs.read(file, range.start(), range.length())
+                    .prepend(Source.single(ByteString.fromArrayUnsafe(RangeCut.header(range)))));
+  }
+
+  /** Shows the cut what it asks for, and then has one element: the ranges that it has chosen. */
+  Source<List<RandomInput.Range>, NotUsed> chosen(FileStatus file, RangeCut cut) {
     BinaryFormat.Needs needs = cut.next();
     if (needs.complete()) {
-      return Source.from(needs.ranges())
-          .flatMapConcat(
-              range ->
-                  gfs.read(file, range.start(), range.length())
-                      .prepend(Source.single(ByteString.fromArrayUnsafe(RangeCut.header(range)))));
+      return Source.single(needs.ranges());
     }
     RandomInput.Range range = needs.ranges().get(0);
     return gfs.read(file, range.start(), range.length())
@@ -77,7 +84,7 @@ public record GfsSplits(Gfs gfs) {
         .flatMapConcat(
             bytes -> {
               cut.show(range, bytes.toArrayUnsafe());
-              return ranges(file, cut);
+              return chosen(file, cut);
             });
   }
 

@@ -5,18 +5,28 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.ReduceResult;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
+import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.ReplicaRange;
 import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.input.TableRanges;
 import dev.troupe.mapreduce.task.output.OutputRing;
+import dev.troupe.mapreduce.task.table.RandomInput;
+import dev.troupe.mapreduce.task.table.RangeCut;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,6 +34,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -33,30 +44,96 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public record ShortCircuit(Gfs gfs, ActorSystem<?> system, LocalDisk disk) {
 
-  public static final CompletionStage<Boolean> NOT_TAKEN = CompletableFuture.completedStage(false);
+  /** The answer of {@link #fetchRest} if the task is to get a copy. */
+  public static final CompletionStage<Optional<Path>> NOT_TAKEN =
+      CompletableFuture.completedStage(Optional.empty());
 
   /**
-   * Makes an input of only those bytes that the task cannot read from this node's replica; false if
-   * it does not.
+   * Makes an input in the folder, of only those bytes that the task cannot read from this node's
+   * replicas; empty if it does not.
+   *
+   * @param onPiece runs now and then while a long rest is copied
    */
-  public CompletionStage<Boolean> fetchEnds(JobSpec job, Split split, byte[] head, Path input) {
+  public CompletionStage<Optional<Path>> fetchRest(
+      JobSpec job, Split split, byte[] head, Path folder, Runnable onPiece) {
     if (split.length() <= GfsLimits.PIECE
         || FileList.isList(split)
         || !InputKinds.readsStreams(job)
-        || TableInput.binaryFormat(job, head).isPresent()) {
+        || !InputParameters.readsOwnReplica(new Parameters(job.parameters()))) {
       return NOT_TAKEN;
     }
     return new GfsSplits(gfs)
         .stat(split)
         .thenCompose(
-            file ->
-                file.kind() == FileKind.PLAIN && file.length() == split.fileLength()
-                    ? fetchEnds(file, split, Inputs.cut(job, split, head), input)
-                    : NOT_TAKEN)
+            file -> {
+              if (file.kind() != FileKind.PLAIN || file.length() != split.fileLength()) {
+                return NOT_TAKEN;
+              }
+              Optional<RangeCut> ranges = TableInput.ranges(job, split, head);
+              return ranges.isPresent()
+                  ? fetchRanges(
+                      file, split, ranges.get(), folder.resolve(TableRanges.INPUT), onPiece)
+                  : fetchEnds(
+                      file,
+                      split,
+                      Inputs.cut(job, split, head),
+                      folder.resolve(ReplicaRange.INPUT));
+            })
         .exceptionally(failure -> notTaken(split.path(), failure));
   }
 
-  private CompletionStage<Boolean> fetchEnds(
+  /** It asks for the split's own chunk first, so that a node without it reads the footer once. */
+  private CompletionStage<Optional<Path>> fetchRanges(
+      FileStatus file, Split split, RangeCut cut, Path input, Runnable onPiece) {
+    GfsSplits splits = new GfsSplits(gfs);
+    int first = (int) (split.start() / file.chunkSize());
+    return gfs.ownReplica(file, first)
+        .thenCompose(
+            own ->
+                own.isEmpty()
+                    ? NOT_TAKEN
+                    : splits
+                        .chosen(file, cut)
+                        .runWith(Sink.head(), system)
+                        .thenCompose(ranges -> withReplicas(file, ranges, Map.of(first, own.get())))
+                        .thenCompose(ranges -> fetchElsewhere(file, ranges, input, onPiece)));
+  }
+
+  /** A row group may reach into other chunks, and the footer lies in the last one. */
+  private CompletionStage<TableRanges> withReplicas(
+      FileStatus file, List<RandomInput.Range> ranges, Map<Integer, LocalReplica> known) {
+    List<Integer> others =
+        new TableRanges(ranges, file.chunkSize(), known)
+            .chunks().stream().filter(chunk -> !known.containsKey(chunk)).toList();
+    return Batches.flatMap(
+            others,
+            chunk ->
+                gfs.ownReplica(file, chunk)
+                    .thenApply(own -> own.stream().map(one -> Map.entry(chunk, one)).toList()))
+        .thenApply(
+            found -> {
+              Map<Integer, LocalReplica> all = new HashMap<>(known);
+              found.forEach(replica -> all.put(replica.getKey(), replica.getValue()));
+              return new TableRanges(ranges, file.chunkSize(), all);
+            });
+  }
+
+  private CompletionStage<Optional<Path>> fetchElsewhere(
+      FileStatus file, TableRanges ranges, Path input, Runnable onPiece) {
+    var rest =
+        new GfsSplits(gfs)
+            .copied(file, ranges.elsewhere())
+            .map(
+                piece -> {
+                  onPiece.run();
+                  return piece;
+                });
+    return LocalDisk.write(rest, input, system)
+        .thenCompose(done -> disk.run(() -> ranges.addTo(input)))
+        .thenApply(done -> Optional.of(input));
+  }
+
+  private CompletionStage<Optional<Path>> fetchEnds(
       FileStatus file, Split split, SplitCut cut, Path input) {
     long start = split.start();
     long offset = start % file.chunkSize();
@@ -76,7 +153,7 @@ public record ShortCircuit(Gfs gfs, ActorSystem<?> system, LocalDisk disk) {
               var rest = new GfsSplits(gfs).taken(split, cut, end);
               return LocalDisk.write(gfs.read(file, cut.from(), before).concat(rest), input, system)
                   .thenCompose(done -> disk.run(() -> range.addTo(input)))
-                  .thenApply(done -> true);
+                  .thenApply(done -> Optional.of(input));
             });
   }
 
@@ -120,8 +197,8 @@ public record ShortCircuit(Gfs gfs, ActorSystem<?> system, LocalDisk disk) {
     }
   }
 
-  private static boolean notTaken(String path, Throwable failure) {
+  private static Optional<Path> notTaken(String path, Throwable failure) {
     LoggerFactory.getLogger(ShortCircuit.class).debug("no short circuit for {}", path, failure);
-    return false;
+    return Optional.empty();
   }
 }

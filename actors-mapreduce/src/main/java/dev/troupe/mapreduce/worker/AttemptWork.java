@@ -29,7 +29,6 @@ import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.child.Folders;
-import dev.troupe.mapreduce.task.input.ReplicaRange;
 import dev.troupe.mapreduce.task.output.OutputRing;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.UncheckedIOException;
@@ -120,12 +119,14 @@ final class AttemptWork {
   }
 
   private CompletionStage<Result> fetchAndMap(RunMap order, Path own, byte[] head) {
-    Path ends = own.resolve(ReplicaRange.INPUT);
     return shortCircuit()
-        .map(way -> way.fetchEnds(order.spec(), order.split(), head, ends))
+        .map(way -> way.fetchRest(order.spec(), order.split(), head, own, () -> fetched(0, 1)))
         .orElse(ShortCircuit.NOT_TAKEN)
         .thenCompose(
-            taken -> taken ? mapReplica(order, own, head, ends) : mapCopy(order, own, head))
+            rest ->
+                rest.isPresent()
+                    ? mapReplica(order, own, head, rest.get())
+                    : mapCopy(order, own, head))
         .thenCompose(
             result ->
                 order.spec().isMapOnly()
@@ -143,9 +144,9 @@ final class AttemptWork {
    * A replica that is damaged or gone must not cost an attempt. The copy takes another one, and
    * tells the chunkserver of the damage.
    */
-  private CompletionStage<MapResult> mapReplica(RunMap order, Path own, byte[] head, Path ends) {
+  private CompletionStage<MapResult> mapReplica(RunMap order, Path own, byte[] head, Path rest) {
     Path work = own.resolve("work-on-replica");
-    return runMap(order, head, ends, work, now -> progress.accept(part(now)))
+    return runMap(order, head, rest, work, now -> progress.accept(part(now)))
         .exceptionallyCompose(
             failure -> {
               Fault fault = fault(failure);

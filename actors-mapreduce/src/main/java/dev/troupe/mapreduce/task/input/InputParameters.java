@@ -48,4 +48,9 @@ public final class InputParameters {
   static boolean replacesMalformed(Parameters parameters) {
     return parameters.choice(MALFORMED, "fail", "replace").equals("replace");
   }
+
+  /** Whether a map task may read its node's replica itself, in place of a copy. */
+  public static boolean readsOwnReplica(Parameters parameters) {
+    return parameters.choice("input.own-replica", "true", "false").equals("true");
+  }
 }

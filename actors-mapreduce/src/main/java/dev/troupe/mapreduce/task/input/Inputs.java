@@ -26,6 +26,7 @@ public final class Inputs {
     try {
       Parameters parameters = new Parameters(job.parameters());
       InputParameters.maxRecord(parameters);
+      InputParameters.readsOwnReplica(parameters);
       TextEncoding.of(new byte[0], parameters);
       Packing.check(job);
       FileList.isAllowed(job);

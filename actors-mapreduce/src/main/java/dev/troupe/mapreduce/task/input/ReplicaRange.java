@@ -27,7 +27,7 @@ public record ReplicaRange(int after, LocalReplica replica, long offset, long co
   /** The name of an input file that has such a range. */
   public static final String INPUT = "input-around-replica";
 
-  private static Path beside(Path input) {
+  static Path beside(Path input) {
     return input.resolveSibling(input.getFileName() + ".replica");
   }
 
@@ -35,13 +35,7 @@ public record ReplicaRange(int after, LocalReplica replica, long offset, long co
   public void addTo(Path input) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
-    out.writeInt(replica.sums().length);
-    for (int sum : replica.sums()) {
-      out.writeInt(sum);
-    }
-    out.writeUTF(replica.folder());
-    out.writeLong(replica.handle());
-    out.writeLong(replica.length());
+    write(replica, out);
     out.writeInt(after);
     out.writeLong(offset);
     out.writeLong(count);
@@ -50,12 +44,26 @@ public record ReplicaRange(int after, LocalReplica replica, long offset, long co
 
   private static ReplicaRange of(Path input) throws IOException {
     var in = new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(beside(input))));
+    LocalReplica replica = read(in);
+    return new ReplicaRange(in.readInt(), replica, in.readLong(), in.readLong());
+  }
+
+  static void write(LocalReplica replica, DataOutputStream out) throws IOException {
+    out.writeInt(replica.sums().length);
+    for (int sum : replica.sums()) {
+      out.writeInt(sum);
+    }
+    out.writeUTF(replica.folder());
+    out.writeLong(replica.handle());
+    out.writeLong(replica.length());
+  }
+
+  static LocalReplica read(DataInputStream in) throws IOException {
     int[] sums = new int[in.readInt()];
     for (int block = 0; block < sums.length; block++) {
       sums[block] = in.readInt();
     }
-    LocalReplica replica = new LocalReplica(in.readUTF(), in.readLong(), in.readLong(), sums);
-    return new ReplicaRange(in.readInt(), replica, in.readLong(), in.readLong());
+    return new LocalReplica(in.readUTF(), in.readLong(), in.readLong(), sums);
   }
 
   /** The bytes of an input, with its range if it has one. */

@@ -152,14 +152,16 @@ public final class TableInput {
           FileList.whole(
               split.path(), Files.copy(piece.in(), local, StandardCopyOption.REPLACE_EXISTING));
     }
-    RangeFile file = new RangeFile(local, split.fileLength());
+    TableRanges ranges = local.endsWith(TableRanges.INPUT) ? TableRanges.of(local) : null;
+    RangeFile copy = new RangeFile(local, split.fileLength());
+    RandomInput file = ranges == null ? copy : new ReplicaFile(ranges, copy);
     Map<String, String> parameters = task.job().parameters();
     if (split.length() == 0 && LoggedFiles.foreseenMapping(task.job(), split.path()).isEmpty()) {
       // A sample's filter would choose another row group than the one that was fetched.
       parameters = new TreeMap<>(parameters);
       parameters.remove(RowFilter.PARAMETER);
     }
-    return new BinaryRows(task.job().withParameters(parameters), format, file, split, file);
+    return new BinaryRows(task.job().withParameters(parameters), format, file, split, copy);
   }
 
   static Rows text(JobSpec job, InputPiece piece, BadInput bad) throws IOException {
