@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,9 +83,12 @@ class PipelineRunnersTest {
     TestCluster node = NODE.get().cluster;
     node.execute("gfs", "put", "-r", local.toString(), remote).expect(0);
 
+    // The other runners filter the keys of every join that allows it.
+    Map<String, String> unfiltered = new TreeMap<>(parameters);
+    unfiltered.put("job.join-filter", "never");
     List<String> expected =
         rows(
-            InMemory.run(query, parameters, inputs.toArray(List<?>[]::new)).stream()
+            InMemory.run(query, unfiltered, inputs.toArray(List<?>[]::new)).stream()
                 .map(Object::toString));
     Cli.execute(command(jar, parameters, local.toString(), "--local")).expect(0);
     assertThat(rowsIn(local.resolve("out"))).as("--local, seed %s", seed).isEqualTo(expected);

@@ -27,7 +27,7 @@ public final class PartNames {
     return String.format(Locale.ROOT, "part-r-%05d", task);
   }
 
-  /** The path of the whole output of a step with one reduce task. */
+  /** The path of the first reduce task's output, which is all of a step that has one. */
   public static String onlyPart(Steps.Step step) {
     return step.folder() + "/" + ofReduce(0);
   }

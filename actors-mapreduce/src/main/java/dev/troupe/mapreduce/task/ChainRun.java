@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.JobPhase;
+import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.api.Chain;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Gives each job of a chain a folder, and at the end renames one of them to the output. */
@@ -109,6 +111,14 @@ public final class ChainRun implements Steps {
      * @return warnings of what only may be a slip
      */
     List<String> checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters);
+
+    /** About how many bytes a job with one mapper would read; 0 if that cannot be found out. */
+    long bytesToRead(JobSpec job);
+
+    /** How the step with this output has ended, if an earlier run of this chain has begun it. */
+    default Optional<JobStatus> begunEarlier(String output) {
+      return Optional.empty();
+    }
 
     /** Has the chain's classes, and takes its warnings. */
     JobLoader loader();
@@ -319,6 +329,29 @@ public final class ChainRun implements Steps {
     }
     kept.put(output, ended);
     return new Step(output, ended.counters());
+  }
+
+  /**
+   * Likewise for a job that the chain can do without. If the cluster refuses it for good, the next
+   * job takes its place among the steps.
+   */
+  public Optional<Step> runUnlessRefused(Job job, List<String> from, Map<String, String> all)
+      throws InterruptedException {
+    try {
+      return Optional.of(runWith(job, from, all));
+    } catch (JobRefusedException | CompletionException e) {
+      Throwable cause = e instanceof CompletionException ? e.getCause() : e;
+      if (!(cause instanceof JobRefusedException refusal) || refusal.mayAskAgain()) {
+        throw e;
+      }
+      count--;
+      return Optional.empty();
+    }
+  }
+
+  /** See {@link Backend#begunEarlier}. */
+  public Optional<JobStatus> nextStepOfEarlierRun() {
+    return backend.begunEarlier(folder + "/step-" + (count + 1));
   }
 
   @Override

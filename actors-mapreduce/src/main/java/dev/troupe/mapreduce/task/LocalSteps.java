@@ -100,6 +100,11 @@ record LocalSteps(
   }
 
   @Override
+  public long bytesToRead(JobSpec job) {
+    return LoggedInput.bytesToRead(new LocalTree(), job).toCompletableFuture().join();
+  }
+
+  @Override
   public boolean begin(Optional<JobSpec> writer) {
     return true;
   }

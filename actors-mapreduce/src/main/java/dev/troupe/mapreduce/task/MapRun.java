@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.input.Lines;
 import dev.troupe.mapreduce.task.input.MapInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
+import dev.troupe.mapreduce.task.rows.RowReader;
 import dev.troupe.mapreduce.task.sort.Run;
 import java.util.HashSet;
 import java.util.Optional;
@@ -139,6 +140,9 @@ public final class MapRun {
       if (shared == null && mapper instanceof WholeTaskMapper) {
         shared = mapper;
         ofShared = context;
+      }
+      if (mapper instanceof WholeTaskMapper<?, ?, ?, ?> whole && reader instanceof RowReader rows) {
+        whole.sieve().ifPresent(rows::sift);
       }
       while (reader.next()) {
         status.record(records);

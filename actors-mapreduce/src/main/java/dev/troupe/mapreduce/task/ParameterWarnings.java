@@ -27,7 +27,7 @@ final class ParameterWarnings {
       job.key job.heap-megabytes job.skip-bad-records job.check-classes record.max-bytes input.kind
       input.field input.reader input.encoding input.malformed input.unpack
       input.max-unpacked-bytes input.share-tasks input.ignore-table-log input.partition-time-zone
-      output.types-like job.task-state input.own-replica
+      output.types-like job.task-state job.join-filter input.own-replica
       output.compression csv.header csv.separator
       csv.quote csv.escape csv.skip-lines csv.uneven csv.multiline csv.null input.decimal input.date-format input.timestamp-format input.time-zone
       output.mode output.add-columns output.kind output.folders-by output.timestamps output.times

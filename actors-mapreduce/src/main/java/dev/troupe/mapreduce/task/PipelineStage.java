@@ -27,6 +27,9 @@ public record PipelineStage(
   /** The parameter with the folder that the last stage's output will become. */
   public static final String OUTPUT = "job.stage.output";
 
+  /** Begins the work of a job that is followed by another one of the same stage. */
+  public static final String PREPARES = "keys for the ";
+
   private static final Pattern STEP =
       Pattern.compile("/\\.mapreduce/(_temporary-[\\w.-]+)/step-\\d+");
 
@@ -66,6 +69,6 @@ public record PipelineStage(
   }
 
   public boolean isLast() {
-    return number == count;
+    return number == count && !work.startsWith(PREPARES);
   }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.Mapper;
+import dev.troupe.mapreduce.task.batch.KeySieve;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -8,4 +10,10 @@ import org.apache.pekko.annotation.InternalApi;
  * after the last. A pipeline's stage so loads its plan and its broadcast tables only once.
  */
 @InternalApi
-public interface WholeTaskMapper<K1, V1, K2, V2> extends Mapper<K1, V1, K2, V2> {}
+public interface WholeTaskMapper<K1, V1, K2, V2> extends Mapper<K1, V1, K2, V2> {
+
+  /** Once it has begun: drops rows that it need not see. */
+  default Optional<KeySieve> sieve() {
+    return Optional.empty();
+  }
+}

@@ -39,11 +39,11 @@ class RandomPipelinesTest {
               RandomQuery.parameters(seed),
               RandomQuery.inputs(seed).toArray(List<?>[]::new));
       check(seed, query, listed);
-      Map<String, String> few = run(seed, 1, folder.resolve(seed + "-few"));
+      Map<String, String> few = run(seed, 1, "never", folder.resolve(seed + "-few"));
       assertThat(few.values().stream().flatMap(String::lines).map(line -> parse(line)).toList())
           .as("seed %s", seed)
           .isEqualTo(listed);
-      Map<String, String> many = run(seed, 5, folder.resolve(seed + "-many"));
+      Map<String, String> many = run(seed, 5, "always", folder.resolve(seed + "-many"));
       if (query.ordered || few.keySet().stream().anyMatch(name -> name.startsWith("part-m"))) {
         // Ranges follow a sample of the files, and a stage that only maps has a part for each.
         assertThat(String.join("", many.values()))
@@ -85,7 +85,8 @@ class RandomPipelinesTest {
   }
 
   /** The output's files, for inputs that are cut into so many. */
-  private static Map<String, String> run(long seed, int files, Path folder) throws Exception {
+  private static Map<String, String> run(long seed, int files, String joinFilter, Path folder)
+      throws Exception {
     List<String> inputs = new ArrayList<>();
     for (List<Row> rows : RandomQuery.inputs(seed)) {
       Path input = Files.createDirectories(folder.resolve("in-" + inputs.size()));
@@ -95,8 +96,9 @@ class RandomPipelinesTest {
       }
       inputs.add(input.toString());
     }
-    LocalRunner.run(
-        new RandomQuery(), inputs, folder.resolve("out").toString(), RandomQuery.parameters(seed));
+    Map<String, String> parameters = new TreeMap<>(RandomQuery.parameters(seed));
+    parameters.put("job.join-filter", joinFilter);
+    LocalRunner.run(new RandomQuery(), inputs, folder.resolve("out").toString(), parameters);
     return Outputs.of(folder.resolve("out"));
   }
 

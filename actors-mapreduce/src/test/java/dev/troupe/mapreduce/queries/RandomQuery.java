@@ -120,11 +120,18 @@ public final class RandomQuery implements Pipeline {
   public static Map<String, String> parameters(long seed) {
     SplittableRandom random = new SplittableRandom(seed).split();
     return Map.of(
-        "seed", String.valueOf(seed),
-        "job.reducers", String.valueOf(random.nextInt(1, 5)),
-        "job.split-bytes", random.nextBoolean() ? "0" : "3000",
-        "job.skip-bad-records", String.valueOf(random.nextBoolean()),
-        "record.max-bytes", random.nextBoolean() ? "16777216" : "4000");
+        "seed",
+        String.valueOf(seed),
+        "job.join-filter",
+        "always",
+        "job.reducers",
+        String.valueOf(random.nextInt(1, 5)),
+        "job.split-bytes",
+        random.nextBoolean() ? "0" : "3000",
+        "job.skip-bad-records",
+        String.valueOf(random.nextBoolean()),
+        "record.max-bytes",
+        random.nextBoolean() ? "16777216" : "4000");
   }
 
   private static Row row(Random random) {

@@ -52,6 +52,7 @@ public final class JobJson {
         .put("name", stage.name())
         .put("number", stage.number())
         .put("count", stage.count())
+        .put("last", stage.isLast())
         .put("work", stage.work())
         .put("output", stage.output().orElse(null));
   }

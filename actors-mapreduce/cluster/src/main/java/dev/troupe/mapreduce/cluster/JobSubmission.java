@@ -256,6 +256,11 @@ public record JobSubmission(
     }
 
     @Override
+    public long bytesToRead(JobSpec job) {
+      return await(LoggedInput.bytesToRead(LogSource.of(files), job));
+    }
+
+    @Override
     public JobLoader loader() {
       return loader;
     }

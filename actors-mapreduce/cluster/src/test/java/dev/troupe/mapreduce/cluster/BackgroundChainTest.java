@@ -26,6 +26,7 @@ import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.pipeline.Inputs;
 import dev.troupe.mapreduce.pipeline.Output;
 import dev.troupe.mapreduce.pipeline.Pipeline;
+import dev.troupe.mapreduce.pipeline.join.FilteredJoin;
 import dev.troupe.testing.Await;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,26 @@ class BackgroundChainTest {
     public Steps.Step run(Steps steps) throws InterruptedException {
       Steps.Step last = Pipeline.super.run(steps);
       if (DRIVERS.get() == 1) {
+        throw new OutOfMemoryError();
+      }
+      return last;
+    }
+  }
+
+  /** The first driver dies when the join has run, and its left input is gone by then. */
+  public static final class Joined implements Pipeline {
+    @Override
+    public Output define(Inputs in) {
+      return in.lines(0)
+          .join(in.lines(1).filter(line -> !line.isEmpty()), a -> a, b -> b, (a, b) -> a)
+          .write(OutputKind.TEXT);
+    }
+
+    @Override
+    public Steps.Step run(Steps steps) throws InterruptedException {
+      Steps.Step last = Pipeline.super.run(steps);
+      if (DRIVERS.incrementAndGet() == 1) {
+        await(gfs.deleteForGood(steps.inputs().get(0), false));
         throw new OutOfMemoryError();
       }
       return last;
@@ -215,6 +236,20 @@ class BackgroundChainTest {
     JobStatus ended = end(jobs.submit(Stamped.class, IN, "/stamped", Map.of()));
 
     assertThat(await(jobs.outputLines(ended))).containsExactly("a b1");
+    assertThat(DRIVERS).hasValue(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"always, 2", "auto, 0"})
+  void aSecondDriverFiltersAJoinIfTheFirstHas(String filter, long dropped) {
+    await(gfs.writeString("/left", "x\na b\ny\n"));
+    Map<String, String> parameters = Map.of("job.join-filter", filter, "job.reducers", "1");
+
+    JobStatus ended =
+        end(jobs.submit(Joined.class, List.of("/left", "/in"), "/" + filter, parameters));
+
+    assertThat(await(jobs.outputLines(ended))).containsExactly("a b");
+    assertThat(ended.counters().getOrDefault(FilteredJoin.DROPPED, 0L)).isEqualTo(dropped);
     assertThat(DRIVERS).hasValue(2);
   }
 

@@ -4,13 +4,17 @@ import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.filter.PlainComponents;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codec;
 import dev.troupe.mapreduce.task.type.RecordAccess;
 import java.io.Serializable;
+import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -37,6 +41,22 @@ public record JoinSide(RowType rows, UserFunction key) implements Serializable {
     return type.raw() == Nothing.class
         ? Stream.empty()
         : Stream.of(type.raw() == Integer.class ? RowType.of(Long.class) : type);
+  }
+
+  /**
+   * The position of the component that is the key, if that is an {@code int} or a {@code long}, and
+   * the rows run no code of the user.
+   */
+  OptionalInt wholeKey() {
+    Class<?> record = rows.raw();
+    if (key.component() == null || !record.isRecord() || !PlainComponents.onlyHolds(record)) {
+      return OptionalInt.empty();
+    }
+    RecordComponent[] all = record.getRecordComponents();
+    return IntStream.range(0, all.length)
+        .filter(i -> all[i].getName().equals(key.component()))
+        .filter(i -> all[i].getType() == long.class || all[i].getType() == int.class)
+        .findFirst();
   }
 
   /** Writes the key of a row. */

@@ -84,6 +84,11 @@ public record OrderedRows(
         rows, key, order, limit, function, partitioning, name + " at " + site, site);
   }
 
+  /** Whether it keeps the first rows of a whole table. */
+  public boolean isTopOfAll() {
+    return key.isNone() && limit != ALL;
+  }
+
   @Override
   public Sink sender(int table, Task task) {
     return new Sender(this, task);

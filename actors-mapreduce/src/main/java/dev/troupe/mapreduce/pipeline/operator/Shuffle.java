@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.pipeline.operator;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import java.io.Serializable;
 import java.util.Iterator;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -16,6 +17,8 @@ public interface Shuffle extends Serializable {
     HASH,
     /** The group is a bucket's number, and each task gets as many of them. */
     BUCKET,
+    /** Likewise, but the first task gets only the empty group. */
+    FILTER_AND_BUCKET,
     /** By ranges of the order; there are no groups. */
     RANGE,
     SINGLE
@@ -34,6 +37,11 @@ public interface Shuffle extends Serializable {
 
   /** The map side, which makes pairs of the rows of one of the operator's tables. */
   Sink sender(int table, Task task);
+
+  /** Takes the pairs that an earlier stage has made with a {@link #sender}. */
+  default BiConsumer<ShuffleKey, byte[]> relay(Task task) {
+    return task::emit;
+  }
 
   /** The reduce side, which passes its rows on. */
   Receiver receiver(Consumer<Object> next, Task task);

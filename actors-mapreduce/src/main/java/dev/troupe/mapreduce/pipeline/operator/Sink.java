@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.pipeline.operator;
 
+import dev.troupe.mapreduce.task.batch.KeySieve;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -9,4 +11,9 @@ public interface Sink extends Consumer<Object> {
 
   /** Passes on whatever is held back. */
   default void finish() {}
+
+  /** Drops only rows that this would drop. */
+  default Optional<KeySieve> sieve() {
+    return Optional.empty();
+  }
 }

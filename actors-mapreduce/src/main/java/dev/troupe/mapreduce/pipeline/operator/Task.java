@@ -28,6 +28,9 @@ public interface Task {
   /** A folder for files that do not outlive the attempt. */
   Path scratch();
 
+  /** Adds to a counter of the run. */
+  void count(String counter, long amount);
+
   /** The job's parameters. */
   Parameters parameters();
 

@@ -5,8 +5,10 @@ import dev.troupe.mapreduce.pipeline.operator.Sink;
 import dev.troupe.mapreduce.pipeline.operator.Step;
 import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.type.Site;
+import dev.troupe.mapreduce.task.batch.KeySieve;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
@@ -44,6 +46,11 @@ public record Flow(List<Step> steps, Destination end) implements Serializable {
     /** Takes the flow's rows. */
     public Consumer<Object> input() {
       return first;
+    }
+
+    /** That of its destination, which knows nothing of the steps. */
+    public Optional<KeySieve> sieve() {
+      return end.sieve();
     }
 
     /** Ends the flow, and tells how many rows have reached its destination. */

@@ -38,7 +38,12 @@ public record Plan(String name, List<Stage> stages) implements Serializable {
 
   /** The stage that a job with these parameters runs. */
   public Stage stage(Parameters ofJob) {
-    return stages.get((int) ofJob.get(PipelineStage.NUMBER, 0) - 1);
+    return stage((int) ofJob.get(PipelineStage.NUMBER, 0));
+  }
+
+  /** The stage with this number. */
+  public Stage stage(int number) {
+    return stages.get(number - 1);
   }
 
   /** The inputs that it reads, once for each type. */

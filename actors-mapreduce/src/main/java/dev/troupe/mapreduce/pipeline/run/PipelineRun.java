@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.pipeline.run;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.commit.RereadInputs;
@@ -11,6 +12,7 @@ import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Flow;
+import dev.troupe.mapreduce.pipeline.plan.JoinHalves;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
@@ -20,6 +22,8 @@ import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.InputCheck;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Runs a plan as a chain, and adds up its stages' counters. */
@@ -98,17 +103,16 @@ public final class PipelineRun {
     for (Stage stage : plan.stages()) {
       checkBroadcasts(stage);
       long begun = System.nanoTime();
-      last = run(stage, path, isSmallSort(stage));
+      Optional<JoinHalves> halves = withFirstHalfDone(stage, path);
+      last = run(halves.map(JoinHalves::second).orElse(stage), path, isSmallSort(stage));
       if (lacksItsFile(stage, last)) {
         last = run(stage, path, true);
       }
       done.put(stage.number(), last);
-      // A stage that an earlier driver has run takes no time now.
-      JobStatus job = chain.statusOf(last);
-      long here = Duration.ofNanos(System.nanoTime() - begun).toMillis();
-      count(
-          stage, last, Duration.ofMillis(Math.max(here, job.endedMillis() - job.acceptedMillis())));
-      deleteUnneeded(stage);
+      List<Steps.Step> jobs =
+          halves.isPresent() ? List.of(done.get(halves.get().gathered()), last) : List.of(last);
+      count(stage, jobs, Duration.ofNanos(System.nanoTime() - begun));
+      deleteUnneeded(stage, halves);
       if (stage.end() instanceof Destination.Result result && result.name() != null) {
         chain.keepAs(result.name(), last);
       }
@@ -116,14 +120,58 @@ public final class PipelineRun {
     return chain.summarized(last, plan.name(), summary);
   }
 
+  /** Empty if the stage is to run whole, as it does on a cluster whose upgrade is not finished. */
+  private Optional<JoinHalves> withFirstHalfDone(Stage stage, String path)
+      throws InterruptedException {
+    JoinHalves join = JoinHalves.of(plan, stage).orElse(null);
+    if (join == null || !JoinFilterRules.mayHelp(plan, join, chain.inputs(), chain.parameters())) {
+      return Optional.empty();
+    }
+    StageJob first = job(join.first(), path, false);
+    // The inputs' sizes may have changed since an earlier driver has decided.
+    boolean pays =
+        chain
+            .nextStepOfEarlierRun()
+            .map(step -> step.name().contains(PipelineStage.PREPARES))
+            .orElseGet(
+                () ->
+                    JoinFilterRules.pays(
+                        join, feed -> bytesOf(feed, job(stage, path, false)), chain.parameters()));
+    Optional<Steps.Step> gathered =
+        pays
+            ? chain.runUnlessRefused(first, inputs(first.stage()), parameters(first))
+            : Optional.empty();
+    gathered.ifPresent(step -> done.put(join.gathered(), step));
+    return gathered.map(step -> join);
+  }
+
+  private long bytesOf(Stage.Feed feed, StageJob job) {
+    if (feed.origin() instanceof Stage.Earlier earlier) {
+      return bytesOf(earlier.stage());
+    }
+    JobSpec spec =
+        JobBuilder.describe(job, inputs(job.stage()), "/out", parameters(job), Optional.empty());
+    int position = job.stage().feeds().indexOf(feed);
+    return chain.backend().bytesToRead(MapperInputs.of(spec).get(position));
+  }
+
   private Steps.Step run(Stage stage, String path, boolean single) throws InterruptedException {
-    StageJob job = new StageJob(plan, stage, path, done, single, chain.backend().outputForName());
+    StageJob job = job(stage, path, single);
+    return chain.runWith(job, inputs(stage), parameters(job));
+  }
+
+  private StageJob job(Stage stage, String path, boolean single) {
+    return new StageJob(plan, stage, path, done, single, chain.backend().outputForName());
+  }
+
+  private Map<String, String> parameters(StageJob job) {
+    Stage stage = job.stage();
     Map<String, String> parameters = job.inherited(chain.parameters(), chain.backend().output());
     if (needsNewWorkers) {
       parameters.put(JobFormat.NEEDS_TABLES, "true");
     }
     ListRun lists = ListRun.of(chain.parameters());
-    if (lists != null) {
+    if (lists != null && stage.end() instanceof Destination.Result) {
       lists.replaceMissingFormat(stage.number(), parameters);
     }
     List<String> inputs = inputs(stage);
@@ -132,7 +180,7 @@ public final class PipelineRun {
         parameters.put(RereadInputs.PREFIX + i, "true");
       }
     }
-    return chain.runWith(job, inputs, parameters);
+    return parameters;
   }
 
   private long stagesThatRead(String input) {
@@ -222,31 +270,39 @@ public final class PipelineRun {
   /**
    * The engine's records are blocks and partial states here, so its counts of them are left out.
    */
-  private void count(Stage stage, Steps.Step step, Duration time) {
+  private void count(Stage stage, List<Steps.Step> jobs, Duration here) {
     String number =
         String.format(
             Locale.ROOT,
             "%" + String.valueOf(plan.stages().size()).length() + "s",
             String.valueOf(stage.number()));
-    step.counters()
-        .forEach(
-            (name, value) -> {
-              if (name.equals(StageJob.ROWS_IN) || name.equals(StageJob.ROWS_OUT)) {
-                summary.put("stage " + number + " " + name, value);
-              } else if (!name.matches("(map|combine|reduce) (in|out)put .*")) {
-                summary.merge(name, value, Long::sum);
-              }
-            });
-    summary.put("stage " + number + " milliseconds", time.toMillis());
+    long millis = 0;
+    for (Steps.Step step : jobs) {
+      step.counters()
+          .forEach(
+              (name, value) -> {
+                if (name.equals(StageJob.ROWS_IN) || name.equals(StageJob.ROWS_OUT)) {
+                  summary.merge("stage " + number + " " + name, value, Long::sum);
+                } else if (!name.matches("(map|combine|reduce) (in|out)put .*")) {
+                  summary.merge(name, value, Long::sum);
+                }
+              });
+      JobStatus job = chain.statusOf(step);
+      millis += job.endedMillis() - job.acceptedMillis();
+    }
+    // A stage that an earlier driver has run takes no time now.
+    summary.put("stage " + number + " milliseconds", Math.max(here.toMillis(), millis));
   }
 
-  private void deleteUnneeded(Stage ended) throws InterruptedException {
+  private void deleteUnneeded(Stage ended, Optional<JoinHalves> halves)
+      throws InterruptedException {
     Set<Integer> needed =
         plan.stages().stream()
             .skip(ended.number())
             .flatMap(Stage::needs)
             .collect(Collectors.toSet());
-    for (int earlier : ended.needs().distinct().toList()) {
+    Stream<Integer> read = Stream.concat(ended.needs(), halves.stream().map(JoinHalves::gathered));
+    for (int earlier : read.distinct().toList()) {
       if (!needed.contains(earlier) && bytesOf(earlier) >= LARGE_OUTPUT_BYTES) {
         chain.delete(done.get(earlier));
       }

@@ -15,10 +15,13 @@ import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
 import dev.troupe.mapreduce.pipeline.join.BucketJoin;
+import dev.troupe.mapreduce.pipeline.join.FilteredJoin;
+import dev.troupe.mapreduce.pipeline.join.KeyGathering;
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
+import dev.troupe.mapreduce.pipeline.plan.JoinHalves;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
@@ -104,6 +107,7 @@ public record StageJob(
                 .formatted(result.name()));
       }
       var unused = PurityCheck.isWaived(parameters);
+      JoinFilterRules.mode(parameters);
       return TableWrite.withColumns(
           spec,
           OutputKinds.table(spec)
@@ -136,7 +140,12 @@ public record StageJob(
     } else if (partitioning() == Shuffle.Partitioning.RANGE
         && given.get(REDUCERS, USUAL_REDUCERS) > 1) {
       all.put(RANGES, "true");
+    } else if (partitioning() == Shuffle.Partitioning.FILTER_AND_BUCKET) {
+      // One makes the filter. The others only copy blocks, so fewer are enough.
+      all.put(
+          REDUCERS, String.valueOf(2 + (given.get(REDUCERS, USUAL_REDUCERS) - 1) / USUAL_REDUCERS));
     }
+    all.putAll(JoinHalves.parametersOf(stage));
     return all;
   }
 
@@ -159,13 +168,19 @@ public record StageJob(
                     count,
                     stage.describe(),
                     output
-                        .filter(it -> stage.number() == count)
+                        .filter(
+                            it ->
+                                stage.number() == count
+                                    && stage.end() instanceof Destination.Result)
                         .map(it -> ", to " + it)
                         .orElse("")))
         .parameter(PipelineStage.NUMBER, String.valueOf(stage.number()))
         .sideFile(PLAN_FILE, path);
     for (BroadcastJoin join : stage.broadcasts()) {
       job.sideFile(broadcastFile(join.stage()), PartNames.onlyPart(done.get(join.stage())));
+    }
+    if (stage.shuffle() instanceof FilteredJoin join) {
+      job.sideFile(broadcastFile(join.gathered()), PartNames.onlyPart(done.get(join.gathered())));
     }
     for (int i = 0; i < stage.feeds().size(); i++) {
       defineFeed(i, stage.feeds().get(i), job);
@@ -184,6 +199,7 @@ public record StageJob(
     switch (partitioning()) {
       case RANGE -> job.partitioner(RangePartitioner.class);
       case BUCKET -> job.partitioner(ByBucket.class).groupByFirst(1);
+      case FILTER_AND_BUCKET -> job.partitioner(FilterFirst.class).groupByFirst(1);
       case SINGLE -> job.partitioner(ToFirst.class).groupByFirst(1);
       case HASH -> job.groupByFirst(1);
     }
@@ -219,6 +235,14 @@ public record StageJob(
     @Override
     public int partition(ShuffleKey key, int partitions) {
       return ByteBuffer.wrap(key.group()).getInt() % partitions;
+    }
+  }
+
+  /** Gives the filter of a join's keys the first file for itself, so that tasks fetch no rows. */
+  static final class FilterFirst implements Partitioner<ShuffleKey> {
+    @Override
+    public int partition(ShuffleKey key, int partitions) {
+      return KeyGathering.isOfFilter(key) ? 0 : 1 + new ByBucket().partition(key, partitions - 1);
     }
   }
 

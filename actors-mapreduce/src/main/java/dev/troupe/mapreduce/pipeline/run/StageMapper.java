@@ -2,12 +2,15 @@ package dev.troupe.mapreduce.pipeline.run;
 
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.pipeline.operator.RowBlocks;
+import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.plan.Flow;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.task.WholeTaskMapper;
+import dev.troupe.mapreduce.task.batch.KeySieve;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -24,6 +27,10 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   /** Takes the rows of a source, or the blocks of an earlier stage. */
   private Consumer<Object> input;
 
+  /** Takes the pairs if there is no flow. */
+  private BiConsumer<ShuffleKey, byte[]> relay;
+
+  private Optional<KeySieve> sieve = Optional.empty();
   private long rows;
 
   StageMapper(ClassLoader loader) {
@@ -39,6 +46,7 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
     writesResult = stage.shuffle() == null;
     readsSource = feed.origin() instanceof Node.Source;
     if (feed.flow() == null) {
+      relay = stage.shuffle().relay(task);
       return;
     }
     flow = feed.flow().open(task);
@@ -49,11 +57,17 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
     } else if (task.lists() != null) {
       Function<Object, Object> listed = task.lists().rowsOf((Node.Source) feed.origin());
       input = line -> flow.input().accept(listed.apply(line));
+    } else if (feed.declared().size() == feed.flow().steps().size()) {
+      sieve = flow.sieve(); // any other step runs the user's code, which must see each row
     }
   }
 
   @Override
-  @SuppressWarnings("unchecked") // Likewise.
+  public Optional<KeySieve> sieve() {
+    return sieve;
+  }
+
+  @Override
   public void map(K1 key, V1 value, Context<K2, V2> context) {
     if (readsSource) {
       rows++;
@@ -63,7 +77,7 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
     } else if (flow != null) {
       input.accept(value);
     } else {
-      context.emit(((Optional<K2>) key).get(), (V2) value);
+      relay.accept((ShuffleKey) ((Optional<?>) key).get(), (byte[]) value);
     }
   }
 
@@ -71,7 +85,7 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   public void end(Context<K2, V2> context) {
     long passedOn = flow == null ? 0 : flow.finish();
     task.finish();
-    context.count(StageJob.ROWS_IN, rows);
+    context.count(StageJob.ROWS_IN, rows + sieve.map(KeySieve::dropped).orElse(0L));
     context.count(StageJob.ROWS_OUT, writesResult ? passedOn : 0);
   }
 }

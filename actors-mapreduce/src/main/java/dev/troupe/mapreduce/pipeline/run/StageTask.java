@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.operator.Task;
+import dev.troupe.mapreduce.pipeline.plan.JoinHalves;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.task.FaultException;
@@ -56,7 +57,7 @@ record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsVal
               Files.readAllBytes(context.sideFile(StageJob.PLAN_FILE)),
               loader,
               function -> checks ? PurityCheck.around(function, loader) : function);
-      return plan.stage(parameters());
+      return JoinHalves.ofJob(plan, parameters());
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
@@ -93,6 +94,11 @@ record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsVal
   @Override
   public Parameters parameters() {
     return context.parameters();
+  }
+
+  @Override
+  public void count(String counter, long amount) {
+    context.count(counter, amount);
   }
 
   @Override

@@ -74,6 +74,11 @@ public final class ColumnVector {
     return hasDictionary ? objects : null;
   }
 
+  /** Whether its values are stored as numbers. */
+  boolean hasNumbers() {
+    return numbers != null;
+  }
+
   int[] codes() {
     return codes;
   }

@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.task.batch;
 import dev.troupe.mapreduce.task.generated.RecordCode;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Conversion;
+import java.math.BigDecimal;
+import java.time.temporal.Temporal;
 import java.util.Arrays;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
@@ -10,6 +12,9 @@ import org.apache.pekko.annotation.InternalApi;
 /** The values of one component for a batch's records, as {@link RecordCode#makeAll} takes them. */
 @InternalApi
 public final class ComponentColumn {
+  /** More than the encoding of a number or a time takes, or that of a string beside its text. */
+  private static final int SCALAR_BYTES = 32;
+
   private final Column field;
   private final ColumnVector vector;
   private final Conversion conversion;
@@ -66,6 +71,32 @@ public final class ComponentColumn {
     }
     unbox(count);
     return true;
+  }
+
+  /** No value of the last {@link #fill} has a longer encoding. */
+  long mostBytes(int count) {
+    if (numbers != null || (needsNoConversion && vector != null && vector.hasNumbers())) {
+      return SCALAR_BYTES;
+    }
+    long most = 0;
+    for (int i = 0; i < count; i++) {
+      most = Math.max(most, furtherBytes(objects[i]));
+    }
+    return SCALAR_BYTES + most;
+  }
+
+  /** A value of any other type counts as too long for every limit. */
+  private static long furtherBytes(Object value) {
+    if (value instanceof String text) {
+      return 3L * text.length();
+    } else if (value instanceof BigDecimal decimal) {
+      return decimal.precision();
+    } else if (value instanceof Optional<?> optional) {
+      return optional.isEmpty() ? 0 : furtherBytes(optional.get());
+    }
+    return value instanceof Number || value instanceof Boolean || value instanceof Temporal
+        ? 0
+        : Integer.MAX_VALUE;
   }
 
   /** A string that is no UTF-8 comes as bytes. */

@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * Chooses the rows of a batch that a declared filter leaves, and makes all their records at once.
- * The choice follows from the file alone, so all attempts of a task number their records alike.
+ * Chooses the rows of a batch that a declared filter and a sieve leave, and makes all their records
+ * at once. The choice follows from the file and the job alone, so all attempts of a task number
+ * their records alike.
  */
 @InternalApi
 public final class RecordBatch {
@@ -22,13 +23,22 @@ public final class RecordBatch {
   private final List<DictionaryFilter> filters = new ArrayList<>();
   private final int[] chosen = new int[RowBatch.MOST_ROWS];
   private final Object[] records = new Object[RowBatch.MOST_ROWS];
+
+  /** Null if there is none. */
+  private final KeySieve sieve;
+
   private int size;
   private int taken;
   private boolean isMade;
   private long dropped;
 
   public RecordBatch(
-      RowBatch batch, Class<?> record, List<ComponentColumn> components, RowFilter filter) {
+      RowBatch batch,
+      Class<?> record,
+      List<ComponentColumn> components,
+      RowFilter filter,
+      KeySieve sieve) {
+    this.sieve = sieve;
     this.batch = batch;
     this.components = components;
     generated = RecordCode.of(record);
@@ -49,6 +59,9 @@ public final class RecordBatch {
     size = all;
     for (DictionaryFilter filter : filters) {
       size = filter.retain(chosen, size);
+    }
+    if (sieve != null) {
+      size = sieve.retain(components, chosen, size);
     }
     dropped += all - size;
     taken = 0;
@@ -94,7 +107,7 @@ public final class RecordBatch {
     batch.moveTo(batch.size() - 1);
   }
 
-  /** How many rows of all batches the filter has dropped. */
+  /** How many rows of all batches were left out. */
   public long dropped() {
     return dropped;
   }

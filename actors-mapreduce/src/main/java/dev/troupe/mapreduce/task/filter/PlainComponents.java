@@ -22,6 +22,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -66,6 +67,22 @@ public final class PlainComponents {
   /** Whether all components of the record, of whatever type, give back their values. */
   public static boolean areAllPlain(Class<?> record) {
     return ALL_PLAIN.get(record);
+  }
+
+  /** Whether they do, and its constructors neither check a value nor do anything else. */
+  public static boolean onlyHolds(Class<?> record) {
+    return areAllPlain(record)
+        && parse(record).methods.stream()
+            .filter(method -> method.name.equals("<init>"))
+            .flatMap(method -> Stream.of(method.instructions.toArray()))
+            .allMatch(PlainComponents::onlyStores);
+  }
+
+  private static boolean onlyStores(AbstractInsnNode step) {
+    return step instanceof VarInsnNode
+        || step.getOpcode() == Opcodes.PUTFIELD
+        || step.getOpcode() == Opcodes.RETURN
+        || (step instanceof MethodInsnNode call && call.owner.equals("java/lang/Record"));
   }
 
   private static boolean keeps(Class<?> record, ClassNode parsed, String name) {

@@ -62,6 +62,22 @@ public record LoggedInput(
         .thenCompose(input -> input.loaded(source));
   }
 
+  /**
+   * The bytes of the files whose folders or partitions pass the filter of a job with one mapper. It
+   * is 0 for an input that cannot be listed, of which the job's planner tells the reason.
+   */
+  public static CompletionStage<Long> bytesToRead(LogSource source, JobSpec job) {
+    InputFilter filter = InputFilter.of(job);
+    return listed(source, job.inputs(), job.parameters())
+        .thenApply(
+            input ->
+                input.readBy(job).listing.files().stream()
+                    .filter(file -> !filter.excludesFolder(file.path()))
+                    .mapToLong(FileTree.Entry::length)
+                    .sum())
+        .exceptionally(failure -> 0L);
+  }
+
   /** The shape of the table at this path, if it is there and has a log that we read. */
   public static CompletionStage<Optional<TableShape>> shape(LogSource source, String table) {
     Optional<LogReader> reader = LogReader.find();

@@ -78,7 +78,7 @@ final class RecordRowReader extends RowReader {
     }
     RowBatch batch = rows.batch();
     if (batch != null) {
-      records = new RecordBatch(batch, type, components(batch, columns), filter);
+      records = new RecordBatch(batch, type, components(batch, columns), filter, sieve);
       records.begin(batch.index() + 1);
     }
   }

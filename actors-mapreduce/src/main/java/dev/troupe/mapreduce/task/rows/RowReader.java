@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.rows;
 
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.batch.KeySieve;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.logged.LoggedFile;
@@ -28,6 +29,9 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   final BadInput bad;
   final Map<String, String> folders;
   Object value;
+
+  /** Null if there is none. */
+  KeySieve sieve;
 
   private final Parameters parameters;
   private Scalars scalars;
@@ -66,6 +70,11 @@ public abstract class RowReader implements RecordReader<Long, Object> {
             logged.get().pathForFolders(),
             parameters,
             bad);
+  }
+
+  /** Comes before the first row. Only rows that come in batches pass through the sieve. */
+  public final void sift(KeySieve keys) {
+    sieve = keys;
   }
 
   /** Prepares for rows with these columns. */

@@ -63,7 +63,8 @@ class ReplicaFileTest {
   }
 
   private LocalReplica replica(int chunk) throws IOException {
-    byte[] bytes = Arrays.copyOfRange(content, chunk * CHUNK, Math.min(LENGTH, (chunk + 1) * CHUNK));
+    byte[] bytes =
+        Arrays.copyOfRange(content, chunk * CHUNK, Math.min(LENGTH, (chunk + 1) * CHUNK));
     Files.write(path(chunk), bytes);
     int[] sums = new int[(bytes.length + BLOCK - 1) / BLOCK];
     for (int i = 0; i < sums.length; i++) {

@@ -41,7 +41,7 @@ const pipelineLink = stage => link('jobs', { pipeline: stage.pipeline }, name(st
 
 /** Only its command knows whether a pipeline goes on after a stage, so that is left open. */
 function pipelinePhase(latest) {
-  return latest.phase === 'done' && latest.stage.number < latest.stage.count
+  return latest.phase === 'done' && !latest.stage.last
     ? badge(`${latest.stage.number} of ${latest.stage.count} done`) : phase(latest);
 }
 
@@ -84,7 +84,7 @@ async function pipeline(id, read) {
   }
   const stages = await Promise.all(listed.map(stage => read('job', { job: stage.job })));
   const latest = stages.at(-1);
-  const over = latest.phase === 'failed' || (latest.ended && latest.stage.number === latest.stage.count);
+  const over = latest.phase === 'failed' || (latest.ended && latest.stage.last);
   return {
     title: latest.stage.name,
     every: over ? ENDED : 1000,

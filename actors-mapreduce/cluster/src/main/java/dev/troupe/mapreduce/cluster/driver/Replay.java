@@ -209,6 +209,19 @@ final class Replay implements ChainRun.Backend {
   }
 
   @Override
+  public long bytesToRead(JobSpec job) {
+    return cluster.bytesToRead(job);
+  }
+
+  @Override
+  public Optional<JobStatus> begunEarlier(String output) {
+    int number = ChainJob.stepNumber(output);
+    return number > order.steps()
+        ? Optional.empty()
+        : Optional.of(await(node.whenEnded(ChainJob.stepId(order.job(), number))));
+  }
+
+  @Override
   public JobLoader loader() {
     return loader;
   }

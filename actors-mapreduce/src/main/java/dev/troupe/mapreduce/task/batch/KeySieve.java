@@ -1,0 +1,65 @@
+package dev.troupe.mapreduce.task.batch;
+
+import java.util.List;
+import java.util.function.LongPredicate;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Drops the rows of a batch that their mapper would drop for their key, before they become records.
+ * It leaves a batch alone unless all its values fit, so a bad row is reported with any key.
+ */
+@InternalApi
+public final class KeySieve {
+
+  private final int component;
+  private final long mostRowBytes;
+  private final LongPredicate wanted;
+  private long dropped;
+
+  /**
+   * For records whose making runs no code of the user.
+   *
+   * @param component the position of the key, which is an {@code int} or a {@code long}
+   * @param mostRowBytes the mapper may fail on a row whose encoding is longer
+   */
+  public KeySieve(int component, long mostRowBytes, LongPredicate wanted) {
+    this.component = component;
+    this.mostRowBytes = mostRowBytes;
+    this.wanted = wanted;
+  }
+
+  /** Moves the rows that stay to the front, and returns their number. */
+  int retain(List<ComponentColumn> components, int[] rows, int count) {
+    if (!allFit(components, rows, count)) {
+      return count;
+    }
+    long[] keys = (long[]) components.get(component).array();
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      rows[kept] = rows[i];
+      kept += wanted.test(keys[i]) ? 1 : 0;
+    }
+    dropped += count - kept;
+    return kept;
+  }
+
+  private boolean allFit(List<ComponentColumn> components, int[] rows, int count) {
+    long bytes = 0;
+    try {
+      for (ComponentColumn column : components) {
+        if (!column.fill(rows, count)) {
+          return false;
+        }
+        bytes += column.mostBytes(count);
+      }
+    } catch (RuntimeException reportedWithItsRow) {
+      return false;
+    }
+    return bytes <= mostRowBytes;
+  }
+
+  /** How many rows of all batches it has dropped. */
+  public long dropped() {
+    return dropped;
+  }
+}
