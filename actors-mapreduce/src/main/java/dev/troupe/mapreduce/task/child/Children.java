@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * The child JVMs of a node. One that has loaded a user's classes serves only that job, or the
  * stages of that pipeline, which then counts as one job here. When the job ends the JVM unloads it,
  * and is warm again: it serves any job of the same user, and keeps Troupe's compiled code. One that
- * cannot unload its job ends, and new ones start until there are as many warm ones as have run
- * tasks at the same time.
+ * cannot unload its job ends, and new ones start until there are as many as have run tasks at the
+ * same time.
  */
 final class Children implements JobProcesses {
 
@@ -73,7 +73,6 @@ final class Children implements JobProcesses {
   private final Set<String> stages = ConcurrentHashMap.newKeySet();
 
   private int busy;
-  private int busyAndWarm;
   private int mostBusy;
   private ChildDemand lastDemand;
   private boolean closed;
@@ -103,7 +102,7 @@ final class Children implements JobProcesses {
   /** One of this {@link #owner}, else a warm one, else a new one. */
   ChildProcess take(Optional<String> owner, ChildDemand demand) throws IOException {
     synchronized (this) {
-      count(owner, 1);
+      count(1);
       lastDemand = demand;
       Optional<Idle> found = awaitIdle(owner, demand);
       if (found.isPresent()) {
@@ -115,7 +114,7 @@ final class Children implements JobProcesses {
       return ChildProcess.start(command, demand, false, folder, sandboxes, containers)
           .claim(demand);
     } catch (IOException e) {
-      count(owner, -1);
+      count(-1);
       throw e;
     }
   }
@@ -145,9 +144,8 @@ final class Children implements JobProcesses {
     return !keepWarm.isZero() && idle.stream().anyMatch(suits) ? FOR_END_OF_JOB : Duration.ZERO;
   }
 
-  private synchronized void count(Optional<String> owner, int change) {
+  private synchronized void count(int change) {
     busy += change;
-    busyAndWarm += owner.isEmpty() ? change : 0;
     mostBusy = Math.max(mostBusy, busy);
   }
 
@@ -170,7 +168,7 @@ final class Children implements JobProcesses {
     } else {
       close(child);
     }
-    count(owner, -1);
+    count(-1);
   }
 
   /** Ends the warm ones that have waited longest, or else this one, if there are too many. */
@@ -315,11 +313,9 @@ final class Children implements JobProcesses {
   }
 
   private synchronized boolean startWarmOne() throws IOException {
-    long warm =
-        Stream.concat(unloading.stream(), idle.stream().filter(Children::isWarm))
-            .filter(one -> one.child.suits(lastDemand))
-            .count();
-    if (closed || keepWarm.isZero() || busyAndWarm + warm >= mostBusy || isFull()) {
+    // Those that serve a job count too, as they will be warm when it ends.
+    long present = busy + waiting().filter(one -> one.child.suits(lastDemand)).count();
+    if (closed || keepWarm.isZero() || present >= mostBusy || isFull()) {
       return false;
     }
     ChildProcess child =
@@ -327,6 +323,10 @@ final class Children implements JobProcesses {
     // At the front, so that one with compiled code is taken first.
     idle.add(0, new Idle(Optional.empty(), child, System.nanoTime() + keepWarm.toNanos()));
     return true;
+  }
+
+  private Stream<Idle> waiting() {
+    return Stream.concat(unloading.stream(), idle.stream());
   }
 
   private boolean isFull() {
@@ -342,7 +342,8 @@ final class Children implements JobProcesses {
     Predicate<Idle> expired = one -> one.until - now < 0;
     synchronized (this) {
       if (idle.stream().filter(Children::isWarm).anyMatch(expired)) {
-        mostBusy = busy; // so many were not needed
+        long left = busy + waiting().filter(expired.negate()).count();
+        mostBusy = (int) Math.min(mostBusy, left); // so many were not needed
       }
       unloading.stream().filter(expired).forEach(one -> one.child.kill());
     }
