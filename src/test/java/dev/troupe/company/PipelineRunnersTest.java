@@ -2,7 +2,7 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.mapreduce.JobSource;
+import dev.troupe.app.mapreduce.source.JobSource;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.pipeline.InMemory;
 import dev.troupe.mapreduce.pipeline.Pipeline;

@@ -4,6 +4,7 @@ import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.frangipani.SocketWorkstation;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobClient;
+import dev.troupe.app.mapreduce.source.JobSource;
 import dev.troupe.app.ops.CommandLane;
 import dev.troupe.mapreduce.task.NativeText;
 import java.util.List;
@@ -35,7 +36,7 @@ public final class Main {
       System.setProperty("logback.configurationFile", "troupe-logback-silent.xml");
       if (args.length > 0 && List.of("gfs", "mr", "fs").contains(args[0])) {
         int word = TroupeCommand.secondWord(args);
-        prepare(args[0], word < args.length ? args[word] : "");
+        prepare(args, word < args.length ? args[word] : "");
       }
     }
     // Or the first socket opens every jar to look for another provider.
@@ -51,7 +52,11 @@ public final class Main {
     System.exit(status);
   }
 
-  private static void prepare(String group, String command) {
+  private static void prepare(String[] args, String command) {
+    String group = args[0];
+    if (group.equals("mr") && command.equals("run")) {
+      JobSource.prepare(args);
+    }
     if (group.equals("fs") && !FS_READS.contains(command)) {
       return; // a mount has a log
     }

@@ -105,6 +105,8 @@ final class WarmUpCommand implements Callable<Integer> {
       WarmUp.run(); // child JVMs use the archive of their node
       WarmUp.tables();
       JobStartWarmUp.run(system.join(), KnownCluster.of(file), () -> useJobCommands(file));
+      JobStartWarmUp.source(data)
+          .ifPresent(source -> execute("mr", "run", "--explain", source.toString(), "/a", "/b"));
       return ExitCode.OK;
     } finally {
       // The node still runs, and could make a file in a folder that is just being emptied.

@@ -25,16 +25,16 @@ public final class JobStartWarmUp {
 
   private static final String SOURCE =
       """
-      import dev.troupe.mapreduce.api.*;
       import dev.troupe.mapreduce.pipeline.*;
 
-      public class Query implements Pipeline {
-        record Row(String text, long number) {}
+      /** A comment. */
+      public class Sums extends Query {
+        record Row(String text, BigDecimal number) {}
 
         public Output define(Inputs in) {
           return in.read(Row.class).filter(row -> !row.text().equals("a" + row.number()))
-              .groupBy(Row::text).aggregate(Aggregate.sum(Row::number), Row::new)
-              .write(OutputKind.PARQUET);
+              .groupBy(Row::text).aggregate(Row.class, sum(Row::number))
+              .sort(ascending(Row::text)).write(PARQUET);
         }
       }
       """;
@@ -63,7 +63,6 @@ public final class JobStartWarmUp {
       }
     }
     checkJar();
-    compile(Files.createDirectory(place.data().resolve("source")));
   }
 
   /** A job in a jar has its code read. Any jar will do for that, such as the engine's own. */
@@ -73,9 +72,10 @@ public final class JobStartWarmUp {
     }
   }
 
-  private static void compile(Path folder) throws IOException {
-    if (ToolProvider.findFirst("javac").isPresent()) {
-      JobSource.compile(Files.writeString(folder.resolve("Query.java"), SOURCE), List.of(), folder);
-    }
+  /** Writes a pipeline's source file into this folder, if this Java can compile one. */
+  public static Optional<Path> source(Path folder) throws IOException {
+    return ToolProvider.findFirst("javac").isPresent()
+        ? Optional.of(Files.writeString(folder.resolve("Sums.java"), SOURCE))
+        : Optional.empty();
   }
 }
