@@ -70,11 +70,6 @@ final class ClusterRunner implements JobRunner {
   @Override
   public void ask(Question question) throws IOException, InterruptedException {
     Path source = sources().resolve(question.name() + ".java");
-    if (!Files.exists(source)) {
-      // No compiled classes of an earlier turn may serve it.
-      Files.createDirectories(sources());
-      Files.writeString(source, question.source() + "// " + UUID.randomUUID() + "\n");
-    }
     mr(
         List.of("run", source.toString()),
         question.tables().stream().map(input::resolve).toList(),
@@ -97,6 +92,15 @@ final class ClusterRunner implements JobRunner {
   @Override
   public void restart() throws IOException, InterruptedException {
     nodes.restart();
+    Files.createDirectories(sources());
+    for (Question question : Question.hour()) {
+      // With this line, no classes that an earlier turn has compiled can serve the file.
+      String mark = "// " + UUID.randomUUID() + "\n";
+      Files.writeString(sources().resolve(question.name() + ".java"), question.source() + mark);
+    }
+    // The start ends when GFS writes: a new master first waits for more chunkservers.
+    Path probe = Files.writeString(nodes.folder().resolve("probe"), "probe");
+    nodes.troupe(LIMIT, "gfs", "put", probe.toString(), "/started-" + UUID.randomUUID());
   }
 
   @Override

@@ -18,7 +18,7 @@ interface JobRunner extends AutoCloseable {
   /** Runs a job to its end. */
   void run(JobKind kind) throws IOException, InterruptedException;
 
-  /** Answers a question into a folder of its name in the output. */
+  /** Answers a question into a folder of its name in the output; only after {@link #restart}. */
   void ask(Question question) throws IOException, InterruptedException;
 
   /** Leaves the system as it is just after its start, with the input that was put. */
