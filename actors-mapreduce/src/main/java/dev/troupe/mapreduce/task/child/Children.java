@@ -45,7 +45,7 @@ final class Children implements JobProcesses {
   private static final Duration FOR_END_OF_JOB = Duration.ofMillis(100);
 
   /** Enough for two users, or two sizes of heap, in turn. */
-  private static final int WARM_FOR_EACH_SLOT = 2;
+  private static final long WARM_FOR_EACH_SLOT = 2;
 
   /** Jobs that take turns in a slot keep their JVMs, but memory must not grow with their number. */
   private static final int IDLE_FOR_EACH_SLOT = 4;
