@@ -44,13 +44,12 @@ def pid_at(port):
 class Cluster:
     """Three nodes of `troupe up` with only the store. A node is known by its Redis port."""
 
-    def __init__(self, options, folder="data", launcher=TROUPE, java_options=None):
+    def __init__(self, options, folder="data", java_options=None):
         self.java_options = [f"--java-options={java_options}"] if java_options else []
         self.base_port = options.base_port
         self.groups = options.groups
         self.ports = [self.base_port + 10 * n for n in (1, 2, 3)]
         self.data = Path(folder).resolve()
-        self.launcher = launcher
 
     def __enter__(self):
         self.data.mkdir()
@@ -70,7 +69,7 @@ class Cluster:
             shutil.rmtree(journal)
 
     def troupe(self, *words):
-        return output_of(self.launcher, *words, "--data", self.data)
+        return output_of(TROUPE, *words, "--data", self.data)
 
     def start_missing(self):
         self.troupe("up", "--detach")

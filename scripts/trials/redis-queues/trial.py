@@ -12,10 +12,9 @@ import jobs
 import limits
 import million
 import queues
-import upgrade
 from servers import TOOLS
 
-PARTS = {"clients": clients.run, "jobs": jobs.run, "million": million.run, "upgrade": upgrade.run,
+PARTS = {"clients": clients.run, "jobs": jobs.run, "million": million.run,
          "backlog": queues.backlog, "dead-worker": queues.dead_worker, "dead-node": queues.dead_node,
          "discovery": discovery.run, "limits": limits.run}
 NAMES = {"clients": clients.PROGRAMS} | dict.fromkeys(("backlog", "dead-worker", "dead-node"), queues.PROGRAMS)
@@ -38,16 +37,13 @@ def parse():
         parser.error(f"{options.part} takes {', '.join(names) or 'no names'}")
     if options.groups > 1 and names is queues.PROGRAMS:
         parser.error(f"{options.part} needs a store of one group")
-    if options.redis and options.part == "upgrade":
-        parser.error("upgrade needs Troupe's nodes")
     return options
 
 
 def main():
     options = parse()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("stopped"))
-    everything = [part for part in PARTS if not (options.redis and part == "upgrade")
-                  and not (options.groups > 1 and NAMES.get(part) is queues.PROGRAMS)]
+    everything = [part for part in PARTS if not (options.groups > 1 and NAMES.get(part) is queues.PROGRAMS)]
     for part in [options.part] if options.part else everything:
         folder = TOOLS / "runs" / part
         shutil.rmtree(folder, ignore_errors=True)

@@ -10,18 +10,28 @@ import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.net.Network;
 import dev.troupe.raft.Raft;
+import dev.troupe.raft.version.ClusterVersion;
+import dev.troupe.raft.version.Roster;
 import dev.troupe.replicated.GroupSetup;
 import dev.troupe.replicated.ReplicatedGroup;
 import dev.troupe.replicated.ReplicatedSettings;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Down;
 
 /**
  * What Troupe's systems share on one member of a Pekko cluster. Each part starts at its first use.
@@ -40,6 +50,7 @@ public final class ClusterNode implements Extension {
 
   private final ActorSystem<?> system;
   private final ClusterSettings settings;
+  private final ClusterVersion version;
   private final OrderlyStop stop;
   private final VoterGroups groups;
   private final DataHolders holders;
@@ -55,6 +66,9 @@ public final class ClusterNode implements Extension {
 
   private volatile int configuredVoters;
 
+  /** The addresses of the nodes in the directory, by name; none until that has started. */
+  private volatile Map<String, String> listed = Map.of();
+
   private ClusterNode(
       ActorSystem<?> system,
       ClusterSettings settings,
@@ -62,6 +76,7 @@ public final class ClusterNode implements Extension {
       Function<ClusterNode, Masters> masters) {
     this.system = system;
     this.settings = settings;
+    this.version = ClusterVersion.get(system);
     this.holders = new DataHolders(settings, this::directory);
     this.stop = new OrderlyStop(system);
     this.groups = new VoterGroups(system, settings, settings::note);
@@ -240,11 +255,52 @@ public final class ClusterNode implements Extension {
   /** The others send over the remoting as soon as they hear of this node. */
   private MemberDirectory startDirectory() {
     var unused = remoting.get();
-    return new MemberDirectory(system, address(""));
+    MemberDirectory started = new MemberDirectory(system, address(""));
+    started.subscribe(
+        nodes -> {
+          Map<String, String> now = new TreeMap<>();
+          nodes.forEach((name, node) -> now.put(name, node.system().toString()));
+          listed = now;
+          version.lookAgain();
+        });
+    return started;
+  }
+
+  /** Lets the cluster version await these nodes, and all in the {@link #directory}. */
+  @InternalApi
+  public void followVersion(Supplier<Roster> roster) {
+    version.setHost(() -> roster.get().awaiting(name(), listed), this::expel);
+  }
+
+  /** See {@link ClusterVersion#refusal}; for the systems that do not know Raft. */
+  @InternalApi
+  public Optional<String> versionRefusal(int needed, String feature) {
+    return version.refusal(needed, feature);
+  }
+
+  /** Adds a way to tell by its roles that a node runs a release before 0.5. */
+  @InternalApi
+  public void refuseMixIf(Predicate<Set<String>> isTooOld) {
+    version.refuseMixIf(
+        address ->
+            CompletableFuture.completedFuture(
+                directory().nodes().values().stream()
+                    .anyMatch(
+                        it ->
+                            it.system().toString().equals(address) && isTooOld.test(it.roles()))));
+  }
+
+  private void expel(String address) {
+    if (listed.containsValue(address)) {
+      Cluster.get(system).manager().tell(new Down(AddressFromURIString.parse(address)));
+    }
   }
 
   private ClusterNode serveVoters() {
     keepsVoters = true;
+    Roster.Role ofVoter = settings.joins() ? Roster.Role.VOTER : Roster.Role.FOUNDER;
+    Roster.Role role = settings.isVoter() ? ofVoter : Roster.Role.FOLLOWER;
+    followVersion(() -> Roster.of(name(), role, groups.voters(), groups.voters()));
     atStop(groups.serve(holders));
     ReplicatedGroup.whenStarted(system, this::keepOnVoters);
     return this;

@@ -12,7 +12,7 @@ import org.apache.pekko.annotation.InternalApi;
  * may be late, and no system's safety rests on it.
  */
 public interface Directory {
-  /** The role of every member that has a {@link ClusterNode}; the nodes of fd3f04f6 lack it. */
+  /** The role of every member that has a {@link ClusterNode}. */
   String CLUSTER_NODE = "cluster-node";
 
   /** The role of a node of {@code troupe} that has no member in any group, whatever it plays. */

@@ -44,12 +44,9 @@ public interface Masters {
   /** The node that has the role's participant now, where known. */
   Optional<String> node(String role);
 
-  /**
-   * Whether no voter that is down can come back with fd3f04f6, as far as this voter knows. The
-   * {@link Directory} tells it of those that are up.
-   */
+  /** Always true: no voter of a release before 0.5 takes part in this node's cluster. */
   default boolean areVotersUpgraded() {
-    return false;
+    return true;
   }
 
   /** The nodes that read the participants' journal and may take over; known only where they run. */

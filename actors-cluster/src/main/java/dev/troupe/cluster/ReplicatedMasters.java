@@ -78,11 +78,6 @@ final class ReplicatedMasters implements Masters {
   }
 
   @Override
-  public boolean areVotersUpgraded() {
-    return member.filter(ReplicatedGroup::areMembersUpgraded).isPresent();
-  }
-
-  @Override
   public Set<String> candidates() {
     return member.map(ReplicatedGroup::membersIfLeader).orElse(Set.of());
   }

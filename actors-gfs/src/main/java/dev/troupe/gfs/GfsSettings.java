@@ -7,7 +7,6 @@ import dev.troupe.gfs.master.metadata.GivenAnswers;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -67,7 +66,6 @@ public record GfsSettings(
    * Further keys of {@code troupe.gfs.master}.
    *
    * @param filesFollowHeap whether {@code files} is {@code auto}
-   * @param upgraded empty for {@code auto}
    */
   @InternalApi
   public record Names(
@@ -75,12 +73,10 @@ public record GfsSettings(
       int checkpointPiece,
       int snapshotStep,
       boolean filesFollowHeap,
-      Optional<Boolean> upgraded,
       boolean deleteUnknownReplicas) {
 
     /** For programs that make their settings by hand: nothing can be undeleted. */
-    public static final Names RELEASED =
-        new Names(Duration.ZERO, 256 << 10, 1_000, false, Optional.empty(), false);
+    public static final Names RELEASED = new Names(Duration.ZERO, 256 << 10, 1_000, false, false);
   }
 
   /** {@code troupe.gfs.master}. */
@@ -159,10 +155,7 @@ public record GfsSettings(
 
   private static Names names(CheckedConfig config) {
     String keep = "master.keep-deleted";
-    String upgraded = config.text("master.upgraded");
-    if (!List.of(AUTO, "on", "true", "off", "false").contains(upgraded)) {
-      throw config.bad("master.upgraded", "must be auto, on or off");
-    }
+
     return new Names(
         config.config().getDuration("troupe.gfs." + keep).isZero()
             ? Duration.ZERO
@@ -170,9 +163,6 @@ public record GfsSettings(
         (int) config.bytes("master.checkpoint-piece", 256, 16 << 20),
         config.count("master.snapshot-step", 1, 1_000_000),
         config.text(FILES).equals(AUTO),
-        upgraded.equals(AUTO)
-            ? Optional.empty()
-            : Optional.of(List.of("on", "true").contains(upgraded)),
         config.config().getBoolean("troupe.gfs.master.delete-unknown-replicas"));
   }
 

@@ -8,8 +8,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class HeapRules {
   static final int MOST_FILES = 100_000_000;
 
-  /** The default of fd3f04f6, whose master must hold all if it takes over during an upgrade. */
-  public static final int FORMER_FILES = 50_000;
+  private static final int LEAST_FILES = 50_000;
 
   /** The heap of one replica, with the listing of its files at a start. */
   static final long REPLICA_BYTES = 541;
@@ -27,7 +26,7 @@ public final class HeapRules {
     long share = Math.min(heap, SMALL_HEAP) / 10 + Math.max(0, heap - SMALL_HEAP) / 4;
     long files =
         (share - GivenAnswers.HEAP_BYTES) / (GfsSettings.Master.FILE_BYTES + REPLICA_BYTES);
-    return (int) Math.max(FORMER_FILES, Math.min(MOST_FILES, files));
+    return (int) Math.max(LEAST_FILES, Math.min(MOST_FILES, files));
   }
 
   /** Packed files have no chunks, so further names may take the heap of the absent replicas. */

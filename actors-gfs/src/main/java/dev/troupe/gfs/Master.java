@@ -109,7 +109,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
       RandomGenerator random,
       Consumer<MasterStatus> watcher) {
     return withOwnStandby(
-        new Setup(settings, network, clock, random, watcher, Peers.UPGRADED, Runnable::run),
+        new Setup(settings, network, clock, random, watcher, Peers.NONE, Runnable::run),
         Standby.create(settings, random));
   }
 
@@ -132,7 +132,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
       RandomGenerator random,
       Consumer<MasterStatus> watcher) {
     return withOwnStandby(
-        new Setup(settings, network, clock, random, watcher, Peers.UPGRADED, Runnable::run),
+        new Setup(settings, network, clock, random, watcher, Peers.NONE, Runnable::run),
         Standby.create(settings, () -> state));
   }
 

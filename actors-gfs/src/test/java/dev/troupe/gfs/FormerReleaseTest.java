@@ -160,7 +160,7 @@ class FormerReleaseTest {
     ActiveMaster active =
         new ActiveMaster(
             GfsSettings.of(ConfigFactory.load()),
-            Peers.UPGRADED,
+            Peers.NONE,
             master,
             new Random(1),
             new Audit(),

@@ -59,7 +59,7 @@ class MasterBatchesTest {
                   network,
                   world.random(),
                   now -> {},
-                  Peers.UPGRADED,
+                  Peers.NONE,
                   this::whenConfirmed),
               Standby.create(gfs, world.random()));
         });
@@ -164,16 +164,6 @@ class MasterBatchesTest {
         });
 
     assertThat(sent).anyMatch(GfsMessage.MakeFolder.class::isInstance);
-  }
-
-  @Test
-  void nothingIsBundledWhileAnOlderNodeMayBecomeTheMaster() {
-    start("troupe.gfs.master.upgraded = off");
-    run(MANY, (gfs, i) -> gfs.mkdirs("/a" + i));
-
-    run(MANY, (gfs, i) -> gfs.stat("/a" + i));
-
-    assertThat(sent).hasSize(2 * MANY);
   }
 
   @Test

@@ -19,6 +19,7 @@ import dev.troupe.testkit.sim.Sim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -50,10 +51,6 @@ public final class MasterWorld implements AutoCloseable {
 
   private final Peers peers =
       new Peers() {
-        @Override
-        public List<String> older() {
-          return List.of();
-        }
 
         @Override
         public List<String> expected() {
@@ -61,8 +58,8 @@ public final class MasterWorld implements AutoCloseable {
         }
 
         @Override
-        public boolean readQuotas() {
-          return readQuotas;
+        public Optional<String> refusalOfQuotas() {
+          return readQuotas ? Optional.empty() : Optional.of("upgrade n2");
         }
 
         @Override

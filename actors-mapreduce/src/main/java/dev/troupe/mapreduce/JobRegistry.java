@@ -47,11 +47,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -128,7 +130,8 @@ public final class JobRegistry
       NodeClock clock,
       Network network,
       JobFiles files,
-      Consumer<RegistryStatus> watch) {
+      Consumer<RegistryStatus> watch,
+      Supplier<Optional<String>> refusalOfNewJobs) {
     super(context, Command.class, "mapreduce-registry");
     this.settings = settings;
     this.clock = clock;
@@ -138,7 +141,7 @@ public final class JobRegistry
     this.answers = new Answers(network, standing);
     this.workers = new KnownWorkers(clock, settings);
     this.pipelines = new RunningPipelines(clock);
-    this.admission = new Admission(settings.limits(), clock, files, workers);
+    this.admission = new Admission(settings.limits(), clock, files, workers, refusalOfNewJobs);
     this.cleaner =
         new Cleaner<>(
             context, timers, Cleaning::new, settings, clock, files, admission::isPlanning);
@@ -165,11 +168,35 @@ public final class JobRegistry
       Network network,
       JobFiles files,
       Consumer<RegistryStatus> watch) {
+    return create(settings, clock, network, files, watch, Optional::empty);
+  }
+
+  /**
+   * The same in a cluster with a version.
+   *
+   * @param refusalOfNewJobs why that allows no job yet that nodes of 0.5 would run wrongly
+   */
+  @InternalApi
+  public static Behavior<Command> create(
+      MapReduceSettings settings,
+      NodeClock clock,
+      Network network,
+      JobFiles files,
+      Consumer<RegistryStatus> watch,
+      Supplier<Optional<String>> refusalOfNewJobs) {
     return Behaviors.withTimers(
         timers ->
             Behaviors.setup(
                 context ->
-                    new JobRegistry(context, timers, settings, clock, network, files, watch)
+                    new JobRegistry(
+                            context,
+                            timers,
+                            settings,
+                            clock,
+                            network,
+                            files,
+                            watch,
+                            refusalOfNewJobs)
                         .guarded()));
   }
 

@@ -117,10 +117,7 @@ final class GroupStreams implements StreamStore {
   @Override
   public CompletionStage<Void> indexSlices(SliceIndex.Step step) {
     IndexSlices command = new IndexSlices(step.entityType(), step.persistenceIds(), step.last());
-    return group
-        .revisions
-        .require("a query by slices")
-        .thenCompose(all -> group.calls.run(command));
+    return group.calls.run(command);
   }
 
   private CompletionStage<Page> page(ReadEvents read) {

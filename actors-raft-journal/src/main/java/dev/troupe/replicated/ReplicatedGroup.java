@@ -33,7 +33,7 @@ public final class ReplicatedGroup {
   final GroupSetup setup;
   final GroupCalls calls;
   final Incarnations incarnations = new Incarnations();
-  final Revisions revisions = new Revisions(this);
+
   final Map<String, ActorRef<ProxyActor.Command>> proxies = new ConcurrentHashMap<>();
 
   /** By name, the lease that this node was granted last. */
@@ -119,12 +119,6 @@ public final class ReplicatedGroup {
   /** Which member leads, as far as this node's member knows. */
   public synchronized Leadership leadership() {
     return leadership;
-  }
-
-  /** Whether this node's member has heard that all members have run a version after fd3f04f6. */
-  @InternalApi
-  public boolean areMembersUpgraded() {
-    return revisions.isKnownInUse();
   }
 
   /** Tells {@link #leadership} now and at each change. The listener must not block. */
@@ -214,9 +208,6 @@ public final class ReplicatedGroup {
           group = new ReplicatedGroup(system, setup.get());
           if (group.setup.member().isPresent()) {
             group.spawn(LeaseExpirer.create(group), "replicated-lease-expirer");
-            ActorRef<RevisionAnnouncer.Command> announcer =
-                group.spawn(RevisionAnnouncer.create(group), "replicated-revision-announcer");
-            group.subscribe(leader -> announcer.tell(new RevisionAnnouncer.Look()));
           }
           started.complete(group);
         } catch (RuntimeException e) {

@@ -1,6 +1,7 @@
 package dev.troupe.raft;
 
 import dev.troupe.raft.lane.Lanes;
+import dev.troupe.raft.version.ClusterVersion;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
 
   private final RaftSettings.Coalescing settings;
   private final ActorRefResolver resolver;
+  private final ClusterVersion version;
   private final Optional<Lanes> lanes;
   private final ActorRef<HeartbeatHub.Command> hub;
   private final ActorRef<SharedBeat.Command> beat;
@@ -53,6 +55,8 @@ final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
     this.interval = heartbeatInterval;
     this.wheel = new TimerWheel(RaftClock.system(), heartbeatInterval);
     this.resolver = ActorRefResolver.get(system);
+    this.version = ClusterVersion.get(system);
+    version.whenFenced(() -> peers.replaceAll((address, old) -> hubAt(address)));
     this.lanes = lanes;
     this.hub =
         system.systemActorOf(
@@ -154,10 +158,12 @@ final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
   @Override
   public void toPeer(String peer, HeartbeatHub.Bundle bundle) {
     if (lanes.isEmpty() || !lanes.get().send(peer, NAME, bundle)) {
-      peers
-          .computeIfAbsent(peer, address -> resolver.resolveActorRef(address + "/system/" + NAME))
-          .tell(bundle);
+      peers.computeIfAbsent(peer, this::hubAt).tell(bundle);
     }
+  }
+
+  private ActorRef<HeartbeatHub.Command> hubAt(String address) {
+    return resolver.resolveActorRef(version.systemActorsAt(address) + NAME);
   }
 
   /** Sharers send over the remoting, which direct connections are meant to avoid. */

@@ -3,6 +3,8 @@ package dev.troupe.raft;
 import dev.troupe.raft.lane.Lanes;
 import dev.troupe.raft.lane.RemotingWatch;
 import dev.troupe.raft.settings.ApplicationSettings;
+import dev.troupe.raft.version.ClusterVersion;
+import dev.troupe.raft.version.Roster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -45,6 +48,7 @@ final class PekkoNetwork implements RaftNetwork {
   private final Map<String, Boolean> running = new ConcurrentHashMap<>();
   private final boolean thrifty;
   private final MemberGate gate;
+  private final ClusterVersion version;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
   private volatile Map<String, String> routes = Map.of();
   private volatile boolean savesRounds;
@@ -67,8 +71,11 @@ final class PekkoNetwork implements RaftNetwork {
     this.whereabouts = new MemberAddresses(self, spec.members(), spec.joins());
     this.trustsLog = trustsLog;
     this.gate = MemberGate.of(system);
+    this.version = ClusterVersion.get(system);
     this.named = spec.members().keySet();
     resolve(spec.members());
+    version.whenFenced(
+        () -> known.keySet().forEach(node -> known.computeIfPresent(node, this::refer)));
     watchMembers();
     hub.starting();
   }
@@ -128,6 +135,19 @@ final class PekkoNetwork implements RaftNetwork {
     } while (!told.equals(namedAddresses()));
   }
 
+  /** A member knows the others only once it has read a log that names it. */
+  Roster roster(boolean joins) {
+    Map<String, String> others = new TreeMap<>(known);
+    others.keySet().retainAll(named);
+    Roster.Role role = joins ? Roster.Role.VOTER : Roster.Role.FOUNDER;
+    boolean knowsAll = (hasRecovered.get() && named.contains(self)) || !version.isKnown();
+    return Roster.of(self, knowsAll ? role : Roster.Role.FOLLOWER, others, others);
+  }
+
+  private boolean maySend() {
+    return gate.isOpen() && !version.isAsking();
+  }
+
   private List<String> namedAddresses() {
     return named.stream().map(known::get).filter(Objects::nonNull).toList();
   }
@@ -159,7 +179,7 @@ final class PekkoNetwork implements RaftNetwork {
   }
 
   private String refer(String node, String address) {
-    String path = address + "/system/";
+    String path = version.systemActorsAt(address);
     members.put(node, resolver.resolveActorRef(path + memberName()));
     clients.put(node, resolver.resolveActorRef(path + clientName()));
     return address;
@@ -244,16 +264,10 @@ final class PekkoNetwork implements RaftNetwork {
 
   @Override
   public void toMember(String node, Object message) {
-    if (!gate.isOpen()) {
+    if (!maySend()) {
       return;
     }
-    // A leader of an older version cannot read these requests, and would close the lane.
-    boolean sent =
-        !(message instanceof RaftMessage.TimeRequest
-                || message instanceof RaftMessage.SnapshotNeeded
-                || message instanceof RaftMessage.Leaving)
-            && (byLane(node, memberName(), message) || inEnvelope(node, message));
-    if (!sent) {
+    if (!byLane(node, memberName(), message) && !inEnvelope(node, message)) {
       tell(members.get(node), message);
     }
   }
@@ -279,7 +293,7 @@ final class PekkoNetwork implements RaftNetwork {
   @Override
   public void toMemberSoon(String node, Object message) {
     String address = known.get(node);
-    if (gate.isOpen() && hub.isOn() && address != null && message instanceof RaftMessage beat) {
+    if (maySend() && hub.isOn() && address != null && message instanceof RaftMessage beat) {
       hub.send(address, group, beat);
     } else {
       toMember(node, message);
@@ -289,7 +303,7 @@ final class PekkoNetwork implements RaftNetwork {
   @Override
   public void toMemberWithBeat(String node, Object message) {
     String address = known.get(node);
-    if (gate.isOpen() && !hub.isOn() && address != null && message instanceof RaftMessage beat) {
+    if (maySend() && !hub.isOn() && address != null && message instanceof RaftMessage beat) {
       hub.beat().tell(new SharedBeat.Carry(address, group, beat));
     } else {
       toMemberSoon(node, message);
@@ -307,7 +321,7 @@ final class PekkoNetwork implements RaftNetwork {
 
   @Override
   public void toClient(String node, Object message) {
-    if (gate.isOpen() && !byLane(node, clientName(), message)) {
+    if (maySend() && !byLane(node, clientName(), message)) {
       tell(client(node), message);
     }
   }
@@ -316,7 +330,7 @@ final class PekkoNetwork implements RaftNetwork {
   private ActorRef<Object> client(String node) {
     ActorRef<Object> ofMember = clients.get(node);
     return ofMember == null && node.startsWith("pekko://")
-        ? resolver.resolveActorRef(node + "/system/" + clientName())
+        ? resolver.resolveActorRef(version.systemActorsAt(node) + clientName())
         : ofMember;
   }
 

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.raft.lane.Lanes;
 import dev.troupe.raft.settings.ApplicationSettings;
+import dev.troupe.raft.version.ClusterVersion;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -92,7 +93,10 @@ public final class Raft implements Extension {
     this.system = system;
     this.settings = RaftSettings.of(system.settings().config());
     this.budget = new NodeBudget(settings.node());
+    // Before the hub: other nodes take a hub without a version for an older program's.
+    ClusterVersion version = ClusterVersion.get(system);
     this.lanes = Lanes.of(system, settings.lane());
+    lanes.ifPresent(ours -> version.whenFenced(ours::fence));
     this.hub = new PekkoHub(system, settings.coalescing(), settings.heartbeatInterval(), lanes);
     this.feed = new StatusFeed(system, this::status);
     Lanes.endWith(system);
@@ -123,7 +127,10 @@ public final class Raft implements Extension {
    *     small for a command or a part of the log
    */
   public GroupClient start(GroupSpec spec) {
-    return startMember(spec, () -> true).client();
+    GroupClient client = startMember(spec, () -> true).client();
+    PekkoNetwork network = started(spec.group()).network();
+    ClusterVersion.get(system).include(() -> network.roster(spec.joins()));
+    return client;
   }
 
   /**
@@ -174,7 +181,7 @@ public final class Raft implements Extension {
 
   /**
    * Starts the client of a group of which this node has no member; a second call returns the same
-   * one. Members of {@code fd3f04f6} and earlier do not answer it.
+   * one.
    *
    * @throws IllegalStateException if this node has a member
    * @throws ConfigException as {@link #start} does

@@ -3,6 +3,8 @@ package dev.troupe.raft;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.raft.lane.Lanes;
+import dev.troupe.raft.version.Standing;
+import dev.troupe.raft.version.VersionReport;
 
 /** The numbers of Raft's messages and events, on the wire and in the journal, for life. */
 public final class RaftKryo implements KryoModule {
@@ -74,5 +76,7 @@ public final class RaftKryo implements KryoModule {
     table.add(171, ClientMessage.NotServing.class);
     table.add(172, RaftMessage.Leaving.class);
     table.add(173, ClientMessage.FetchReply.class);
+    table.add(174, VersionReport.class);
+    table.add(175, Standing.class);
   }
 }

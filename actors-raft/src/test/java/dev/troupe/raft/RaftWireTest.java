@@ -6,6 +6,8 @@ import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.kryo.KryoTables;
 import dev.troupe.raft.lane.Lanes;
+import dev.troupe.raft.version.Standing;
+import dev.troupe.raft.version.VersionReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +130,9 @@ class RaftWireTest {
     samples.put("snapshot-needed", new RaftMessage.SnapshotNeeded("n2", 7, 70, true));
     samples.put("not-serving", new ClientMessage.NotServing("n2", "why"));
     samples.put("fetch-reply", new ClientMessage.FetchReply("n2", 7, 8, 9, 10, 11));
+    Standing standing = new Standing(6, 6, 6, 5, false);
+    samples.put("standing", standing);
+    samples.put("version-report", new VersionReport("pekko://a@h:1", standing, true));
     samples.put("leaving", new RaftMessage.Leaving("n2", 7));
     samples.put("timeout-now", new RaftMessage.TimeoutNow("n1", 7));
     samples.put("vote-reply", new RaftMessage.VoteReply("n2", 7, true, false));

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Adds groups and spreads them, after the checks that this needs. */
@@ -24,13 +23,11 @@ record GroupJoins(Config config, StoreHost host, StorePart part) {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
   private static final int LOOKS = 100;
 
-  /**
-   * A group needs all its founders, and one of an earlier version would apply the join differently.
-   */
+  /** A group needs all its founders. */
   CompletionStage<ShardConfiguration> join(List<String> names) {
     Configuration now = part.members();
     boolean founds = !part.store().groups().containsAll(names);
-    return require(now, founds ? founders(now) : Map.of(), StoreVersion::sharding, "shards")
+    return require(now, founds ? founders(now) : Map.of())
         .thenCompose(able -> part.store().admin().join(names, now.voters()));
   }
 
@@ -47,7 +44,7 @@ record GroupJoins(Config config, StoreHost host, StorePart part) {
   CompletionStage<Void> spread(int copies) {
     Configuration now = part.members();
     Map<String, String> asked = part.store().hosting().spread() ? Map.of() : now.members();
-    return require(now, asked, StoreVersion::spreading, "spread groups")
+    return require(now, asked)
         .thenCompose(able -> part.store().admin().spread(copies, now.voters()))
         .thenCompose(spread -> whenHeard(asked.keySet(), LOOKS));
   }
@@ -69,8 +66,7 @@ record GroupJoins(Config config, StoreHost host, StorePart part) {
         .thenCompose(due -> whenHeard(voters, looks - 1));
   }
 
-  private CompletionStage<Void> require(
-      Configuration now, Map<String, String> nodes, Predicate<StoreVersion> has, String feature) {
+  private CompletionStage<Void> require(Configuration now, Map<String, String> nodes) {
     if (now.isEmpty() || now.isJoint()) {
       return CompletableFuture.failedFuture(
           new ShardException("the store's members are not settled", false));
@@ -86,7 +82,7 @@ record GroupJoins(Config config, StoreHost host, StorePart part) {
       able =
           able.thenAcceptBoth(
               host.askVersion(node.getValue()),
-              (before, version) -> requireAble(node.getKey(), version.map(has::test), feature));
+              (before, version) -> requireAnswer(node.getKey(), version));
     }
     return able;
   }
@@ -97,12 +93,9 @@ record GroupJoins(Config config, StoreHost host, StorePart part) {
         >= (long) limits.maxKeyBytes() + limits.maxValueBytes();
   }
 
-  private static void requireAble(String node, Optional<Boolean> able, String feature) {
-    if (able.isEmpty()) {
+  private static void requireAnswer(String node, Optional<StoreVersion> answer) {
+    if (answer.isEmpty()) {
       throw new ShardException(node + " does not answer; this change needs all nodes", false);
-    } else if (!able.get()) {
-      throw new ShardException(
-          node + " runs a version without " + feature + ": upgrade it first", true);
     }
   }
 }

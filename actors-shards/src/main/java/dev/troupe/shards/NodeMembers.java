@@ -1,7 +1,7 @@
 package dev.troupe.shards;
 
 import dev.troupe.cluster.ClusterNode;
-import dev.troupe.cluster.TextFile;
+import dev.troupe.journal.TextFile;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.MovableMember;

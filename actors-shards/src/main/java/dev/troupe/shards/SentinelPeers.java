@@ -87,7 +87,7 @@ final class SentinelPeers implements Peers {
   @Override
   public void ask(String name, boolean forClients, Consumer<Node> answer) {
     String address = addresses.resolve(part.members().members()).get(name);
-    if (address != null && part.revision() >= REVISION) {
+    if (address != null && part.version().used() >= REVISION) {
       ActorRef<Ask> other =
           ActorRefResolver.get(node.system()).resolveActorRef(address + "/system/" + NAME);
       AskPattern.<Ask, Listening>ask(

@@ -5,8 +5,8 @@ import dev.troupe.cluster.Directory;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftClock;
-import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.version.ClusterVersion;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,7 +42,6 @@ final class StoreForwarding implements StorePart {
   private volatile Configuration members = Configuration.NONE;
   private volatile Optional<String> problem = new VoterReports().problem(Stream.of());
   private volatile Map<String, String> voters = Map.of();
-  private volatile int revision = 1;
 
   private StoreForwarding(ClusterNode node, StoreHost host, KvUsage usage, NodeMembers own) {
     ActorSystem<?> system = node.system();
@@ -95,12 +94,7 @@ final class StoreForwarding implements StorePart {
 
   @Override
   public StoreVersion version() {
-    return new StoreVersion(KvCommand.REVISION, revision, Optional.of(false), true, true);
-  }
-
-  @Override
-  public int revision() {
-    return revision;
+    return StoreVersion.of(ClusterVersion.get(node.system()));
   }
 
   @Override
@@ -178,10 +172,14 @@ final class StoreForwarding implements StorePart {
       voters = addresses;
       reports.groups().forEach(group -> groups.start(group, Map.of()));
       reports.usage().filter(any -> !groups.hosting().spread()).ifPresent(setup.usage()::mirror);
-      revision = Math.max(revision, Math.min(reports.revision(), KvCommand.REVISION));
+
       List<String> onVoters = store.groups().stream().filter(Shards::staysOnVoters).toList();
       onVoters.forEach(this::follow);
-      problem = reports.problem(onVoters.stream()).or(groups::problem);
+      problem =
+          reports
+              .problem(onVoters.stream())
+              .or(groups::problem)
+              .or(() -> StoreVersion.problem(ClusterVersion.get(node.system())));
     }
 
     private void follow(String group) {

@@ -10,6 +10,7 @@ import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.version.ClusterVersion;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,8 @@ final class StoreMembers implements StorePart {
   private final NodeMembers own;
   private final MemberAddresses addresses;
   private final GroupUpkeep upkeep;
-  private final StoreRevision revision;
+
+  private final ClusterVersion version;
   private final ShardedStore store;
   private volatile List<RaftStatus> last = List.of();
   private volatile Configuration members = Configuration.NONE;
@@ -45,7 +47,7 @@ final class StoreMembers implements StorePart {
     this.maxBytes = KvSettings.of(system.settings().config()).maxBytes();
     this.own = new NodeMembers(node, host, quick);
     this.addresses = new MemberAddresses(node.name(), host.addresses(), host.joins());
-    this.revision = new StoreRevision(node.name(), node.settings().data());
+    this.version = ClusterVersion.get(system);
     this.store =
         ShardedStore.start(
             system,
@@ -58,11 +60,11 @@ final class StoreMembers implements StorePart {
   static StoreMembers start(ClusterNode node, StoreHost host, KvUsage usage, boolean quick) {
     StoreMembers part = new StoreMembers(node, host, usage, quick);
     ActorSystem<?> system = node.system();
-    // At once: a log that is still empty shows that the group may be new.
+    // At once, as the feed of statuses begins only after its interval.
     Raft.get(system).status(FIRST_LOOK_LIMIT).thenAccept(part::look);
     StoreReport.serve(system, part::report);
     part.own.startHost(part.store.known(), part::votersToTell);
-    var polling = Raft.get(system).followStatus(part::onStatus);
+    var polling = Raft.get(system).followStatus(part::look);
     node.atStop(polling::cancel);
     return part;
   }
@@ -70,16 +72,6 @@ final class StoreMembers implements StorePart {
   /** A heartbeat would draw this name's groups to a node that may be a copy. */
   private Map<String, String> votersToTell() {
     return MemberGate.of(node.system()).isOpen() ? addresses.resolve(members.voters()) : Map.of();
-  }
-
-  private void onStatus(List<RaftStatus> all) {
-    look(all);
-    revision
-        .toAsk()
-        .forEach(
-            (member, address) ->
-                host.askVersion(address)
-                    .thenAccept(told -> told.ifPresent(it -> revision.heard(member, it))));
   }
 
   static RaftStatus first(List<RaftStatus> all) {
@@ -98,10 +90,6 @@ final class StoreMembers implements StorePart {
     if (!first.configuration().isEmpty()) {
       members = first.configuration();
     }
-    if (!host.joins() && first.role() == RoleName.LEARNER && first.configuration().isEmpty()) {
-      revision.awaitVoters();
-    }
-    revision.update(first.configuration(), first.lastIndex());
     last = here;
     boolean spread = own.isSpread(store.hosting());
     List<RaftStatus> onVoters =
@@ -152,7 +140,9 @@ final class StoreMembers implements StorePart {
     if (member().flatMap(RaftStatus::leader).isEmpty()) {
       return Optional.of("no leader known");
     }
-    return revision.problem().or(this::problemOfFurtherGroups).or(store.known()::problem);
+    return StoreVersion.problem(version)
+        .or(this::problemOfFurtherGroups)
+        .or(store.known()::problem);
   }
 
   private Optional<String> problemOfFurtherGroups() {
@@ -185,12 +175,7 @@ final class StoreMembers implements StorePart {
 
   @Override
   public StoreVersion version() {
-    return revision.version();
-  }
-
-  @Override
-  public int revision() {
-    return revision.get();
+    return StoreVersion.of(version);
   }
 
   @Override

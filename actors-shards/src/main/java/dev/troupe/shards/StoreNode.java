@@ -18,6 +18,7 @@ import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.redis.RedisServer;
 import dev.troupe.raft.redis.RedisSettings;
 import dev.troupe.raft.redis.sentinel.SentinelSettings;
+import dev.troupe.raft.version.ClusterVersion;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.net.BindException;
@@ -76,6 +77,11 @@ public final class StoreNode implements Extension {
     this.host = host;
     this.config = node.system().settings().config();
     check(config);
+    ClusterVersion.get(node.system())
+        .refuseMixIf(
+            other ->
+                host.askVersion(other)
+                    .thenApply(told -> told.filter(StoreVersion::isBeforeRevision5).isPresent()));
     boolean quick = RedisSettings.of(config).onMembersThread();
     if (host.firstVoters().containsKey(node.name())) {
       part = StoreMembers.start(node, host, usage, quick);
@@ -174,7 +180,7 @@ public final class StoreNode implements Extension {
             part::member,
             host::isRemoved,
             between,
-            part::revision);
+            ClusterVersion.get(node.system())::current);
     String where = redis.host() + ":" + redis.port() + " (troupe.redis.port)";
     try {
       port.set(PortBinding.await(binding, where));

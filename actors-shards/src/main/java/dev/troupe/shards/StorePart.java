@@ -14,9 +14,6 @@ sealed interface StorePart permits StoreMembers, StoreForwarding {
 
   StoreVersion version();
 
-  /** The revision of commands that this node may propose; asked for each command. */
-  int revision();
-
   /** Why this node cannot serve all commands now. */
   Optional<String> problem();
 

@@ -66,19 +66,11 @@ final class VoterReports {
                     .min(Comparator.comparing(usage -> usage.maxBytes() - usage.bytes())));
   }
 
-  /** A member uses a revision only once that is safe in the whole store. */
-  int revision() {
-    return all().mapToInt(report -> report.version().used()).max().orElse(1);
-  }
-
   /** Why a node with clients of these groups cannot serve all commands. */
   Optional<String> problem(Stream<String> groups) {
     Optional<StoreReport> first = leader(Shards.FIRST_GROUP);
     if (first.isEmpty()) {
       return Optional.of("no leader known" + (byName.isEmpty() ? ": no voter answers" : ""));
-    }
-    if (first.get().version().isFounding() && revision() == 1) {
-      return Optional.of(StoreRevision.FOUNDING);
     }
     return groups
         .filter(group -> leader(group).isEmpty())

@@ -20,7 +20,7 @@ class VoterReportsTest {
         name,
         TWO,
         leads,
-        new StoreVersion(3, 3, Optional.of(false), true),
+        new StoreVersion(3, 3, Optional.of(false), true, true),
         new KvUsage.Figures(10, 10, maxBytes, 0, 0, 0));
   }
 

@@ -29,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -93,16 +92,12 @@ public final class ZooKeeperNode implements Extension {
    */
   @InternalApi
   public static ZooKeeperNode start(
-      ClassicActorSystemProvider system,
-      Function<Supplier<StateMachine>, GroupClient> group,
-      BooleanSupplier upgraded) {
-    return ID.start(system, typed -> voter(ClusterNode.get(typed), group, upgraded));
+      ClassicActorSystemProvider system, Function<Supplier<StateMachine>, GroupClient> group) {
+    return ID.start(system, typed -> voter(ClusterNode.get(typed), group));
   }
 
   private static ZooKeeperNode voter(
-      ClusterNode node,
-      Function<Supplier<StateMachine>, GroupClient> group,
-      BooleanSupplier upgraded) {
+      ClusterNode node, Function<Supplier<StateMachine>, GroupClient> group) {
     ZooKeeperSettings settings = ZooKeeperSettings.of(node.system().settings().config());
     Predicate<Directory.Node> votes =
         it -> it.roles().contains(ROLE) && !it.roles().contains(Directory.NO_VOTE);
@@ -113,7 +108,7 @@ public final class ZooKeeperNode implements Extension {
             node.name(),
             settings,
             group,
-            upgraded,
+            () -> true,
             () -> room.refusal().isPresent());
     room.report(DiskBudget.of(node.system()).forLogged(ROLE, member::treeBytes), votes);
     node.announce(ROLE);
@@ -134,7 +129,7 @@ public final class ZooKeeperNode implements Extension {
       throw new ConfigException.BadValue(SECTION + "port", "must be 0 to 65535");
     }
     ZooKeeperNode voter =
-        voter(node, machine -> node.groups().start(ZooKeeperMember.GROUP, machine), () -> true);
+        voter(node, machine -> node.groups().start(ZooKeeperMember.GROUP, machine));
     if (config.getBoolean(SECTION + "listen")) {
       voter.listen(config.getString(SECTION + "host"), number, connection -> {});
     }

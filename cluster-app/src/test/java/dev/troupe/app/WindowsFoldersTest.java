@@ -3,8 +3,8 @@ package dev.troupe.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.troupe.cluster.TextFile;
 import dev.troupe.journal.Disk;
+import dev.troupe.journal.TextFile;
 import io.roastedroot.zerofs.Configuration;
 import io.roastedroot.zerofs.ZeroFs;
 import java.io.IOException;

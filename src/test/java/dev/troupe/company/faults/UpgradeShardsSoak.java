@@ -8,10 +8,6 @@ import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.judge.Register;
 import dev.troupe.testkit.judge.Serializability;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
@@ -46,7 +42,7 @@ class UpgradeShardsSoak {
   private Appenders appenders;
 
   @Test
-  void historiesHoldWhileVersionsAreMixedAndSpreadWaitsForAllNodes() throws Exception {
+  void historiesHoldWhileVersionsAreMixed() throws Exception {
     trio =
         new Trio(folder)
             .with("troupe.raft.snapshot { log-bytes = 128 KiB, keep-bytes = 16 KiB }")
@@ -60,14 +56,13 @@ class UpgradeShardsSoak {
     appenders = new Appenders(trio, 9);
     load = new KillRun(trio, folder, 3, 3, Duration.ofMillis(20), false);
     awaitMoreTransactions();
-    troupe.run("shards", "spread").refused("upgrade them first: n1, n2, n3");
 
     killAndUpgrade(0);
-    troupe.run("shards", "spread").refused("upgrade them first: n2, n3");
+
     killAndUpgrade(0); // so that old nodes end what a new one has left in doubt
     troupe.run("shards", "leave", "kv3").ok();
     killAndUpgrade(1);
-    assertThat(askToSpread(0)).contains("n3 runs a version without spread groups");
+
     troupe.run("shards", "join", "kv3").ok();
     awaitMoreTransactions();
     killAndUpgrade(2);
@@ -107,18 +102,5 @@ class UpgradeShardsSoak {
         "more transactions",
         Trio.LIMIT,
         () -> appenders.answered() >= lists && tellers.made() >= transfers);
-  }
-
-  /** Without the command's own look at the versions. */
-  private String askToSpread(int node) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + trio.place(node).http() + "/shards"))
-            .header("Content-Type", "application/json")
-            .POST(
-                HttpRequest.BodyPublishers.ofString(
-                    "{\"ask\": \"spread\", \"copies\": 3, \"limitMillis\": 15000}"))
-            .build();
-    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
 }

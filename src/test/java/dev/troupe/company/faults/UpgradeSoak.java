@@ -12,14 +12,13 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes go from an earlier version to this one under load, one after the other. */
+/** Three nodes go from the last release to this one under load, one after the other. */
 @Tag("soak")
 @EnabledIfSystemProperty(
     named = "upgrade.from",
@@ -34,7 +33,6 @@ class UpgradeSoak {
   private static final long PAUSE_LIMIT_MILLIS = Long.getLong("upgrade.pause-millis", 2000);
 
   private static final int WRITES_PER_STEP = 300;
-  private static final int FORMAT_WITH_USERS = 4;
 
   /** So that nodes start from snapshots of the other version, and are sent such. */
   private static final String MANY_SNAPSHOTS =
@@ -54,10 +52,8 @@ class UpgradeSoak {
   @AutoClose private KillRun load;
   private Commands commands;
 
-  /** As the manual advises, Raft keeps its direct connections until all nodes are upgraded. */
-  @BeforeEach
-  void startOldNodesUnderLoad() {
-    trio = new Trio(folder).withAllSystems().with(MANY_SNAPSHOTS).withLanes(true);
+  private void startOldNodesUnderLoad(boolean lanes) {
+    trio = new Trio(folder).withAllSystems().with(MANY_SNAPSHOTS).withLanes(lanes);
     commands = new Commands(trio);
     Trio.ALL.forEach(node -> trio.startFrom(old, node));
     awaitInStep();
@@ -69,22 +65,21 @@ class UpgradeSoak {
   /** The steps of docs/operate/upgrade.md. */
   @Test
   void followersFirstThenTheLeaderHandsOver() throws Exception {
+    startOldNodesUnderLoad(false);
     lead(2);
     upgrade(0);
     upgrade(1);
-    if (trio.status(2).at("/build/format").asInt() < FORMAT_WITH_USERS) {
-      assertThat(commands.run("users", "add", "ann", "--admin").err())
-          .contains("n3 is not upgraded yet");
-    }
+    assertThat(commands.run("status").out()).contains("n3 runs an older Troupe");
     lead(0);
     upgrade(2);
-    moveRaftToArtery();
+
     judge("upgrade-followers-first");
   }
 
-  /** The worst order, in which each version also leads the other. */
+  /** The worst order, in which each version also leads the other; with direct connections. */
   @Test
   void eachNodeIsStoppedWhileItLeads() throws Exception {
+    startOldNodesUnderLoad(true);
     lead(0);
     upgrade(0);
     lead(0);
@@ -95,7 +90,7 @@ class UpgradeSoak {
     upgrade(1);
     lead(2);
     upgrade(2);
-    moveRaftToArtery();
+
     judge("upgrade-leaders-first");
   }
 
@@ -108,15 +103,6 @@ class UpgradeSoak {
     stop(node);
     trio.startFrom(next, node);
     endStep(name(node) + " is upgraded");
-  }
-
-  private void moveRaftToArtery() throws Exception {
-    trio.withLanes(false);
-    for (int node : Trio.ALL) {
-      stop(node);
-      trio.startFrom(next, node);
-      endStep(name(node) + " moves Raft to Artery");
-    }
   }
 
   private void stop(int node) throws Exception {
@@ -147,7 +133,13 @@ class UpgradeSoak {
   private void judge(String report) throws Exception {
     commands.awaitServices();
     Await.eventually("status is 0", Trio.LIMIT, () -> commands.run("status").status() == 0);
-    endStep("all services are ready");
+    for (int node : Trio.ALL) {
+      Await.eventually(
+          name(node) + " has the new version",
+          Trio.LIMIT,
+          () -> trio.status(node).at("/clusterVersion/waitsFor").isNull());
+    }
+    endStep("the cluster version has risen");
     load.run(Duration.ZERO, null);
     StringBuilder text = new StringBuilder("longest pause of writes, by step:\n");
     pauses.forEach((step, millis) -> text.append("%6s ms  %s\n".formatted(millis, step)));
@@ -161,7 +153,7 @@ class UpgradeSoak {
   private void useWhatIsNew() throws Exception {
     for (int node : Trio.ALL) {
       try (Resp client = new Resp(trio.redisPort(node), Client.REPLY_LIMIT)) {
-        assertThat(client.ask("EVAL", "return 7", "0")).isEqualTo(7L);
+        assertThat(client.ask("BITCOUNT", "no-such-key")).isEqualTo(0L);
       }
     }
     commands.run("gfs", "put", Files.writeString(folder.resolve("text"), "a b a\n"), "/text").ok();

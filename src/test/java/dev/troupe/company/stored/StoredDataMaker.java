@@ -13,12 +13,12 @@ public final class StoredDataMaker {
   private static final int FORMAT_WITH_BACKUPS_AND_GROUPS = 2;
 
   /** With these, a few values fill several chunks and cause snapshots, and jobs must queue. */
-  private static final String SETTINGS =
+  static final String SETTINGS =
       """
       troupe.raft.snapshot { log-bytes = 16 KiB, keep-bytes = 1 KiB }
       """;
 
-  private static final String SETTINGS_OF_FILES_AND_JOBS =
+  static final String SETTINGS_OF_FILES_AND_JOBS =
       """
       troupe.gfs.chunk-size = 64 KiB
       troupe.gfs.master.snapshot-events = 20

@@ -84,7 +84,7 @@ class StoredDataTest {
     return new Node(format, top, cluster, Optional.empty());
   }
 
-  private static void check(Node node, List<Subject> subjects, String... rounds) throws Exception {
+  static void check(Node node, List<Subject> subjects, String... rounds) throws Exception {
     for (Subject subject : subjects) {
       for (String round : rounds) {
         subject.check(node, round);

@@ -1,6 +1,6 @@
 package dev.troupe.cluster.voters;
 
-import dev.troupe.cluster.TextFile;
+import dev.troupe.journal.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -50,7 +50,7 @@ final class MasterFigures {
 
   private static final String SETTINGS =
       """
-      troupe.gfs.master { files = 100000000, snapshot-events = %s, upgraded = on }
+      troupe.gfs.master { files = 100000000, snapshot-events = %s }
       troupe.gfs.client.time-limit = 10 minutes
       """
           .formatted(CALLS_BEFORE);
@@ -167,7 +167,7 @@ final class MasterFigures {
                         NodeClock.system(),
                         new Random(2),
                         status -> {},
-                        Peers.UPGRADED,
+                        Peers.NONE,
                         Runnable::run),
                     standby));
   }

@@ -52,8 +52,7 @@ final class SimMasters {
         context -> {
           GfsSettings settings = GfsSettings.of(context.getSystem().settings().config());
           Setup setup =
-              new Setup(
-                  settings, network, clock, random, status -> {}, Peers.UPGRADED, Runnable::run);
+              new Setup(settings, network, clock, random, status -> {}, Peers.NONE, Runnable::run);
           return new SimMasters(context, setup, disk, seed).running();
         });
   }

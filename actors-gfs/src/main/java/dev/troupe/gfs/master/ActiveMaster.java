@@ -103,7 +103,7 @@ public final class ActiveMaster {
     this.revocations = new Revocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.quotas = new Quotas(settings);
     this.snapshots = new Snapshots(settings, quotas);
-    this.packs = new Packs(settings, peers::readPacks);
+    this.packs = new Packs(settings);
     this.room = new HeapRoom(settings, peers);
     this.capacity = new Capacity(settings, servers, locations);
     this.deletions = new Deletions(settings, servers, locations, garbage, room, sinceNanos);

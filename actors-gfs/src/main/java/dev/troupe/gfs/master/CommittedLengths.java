@@ -77,8 +77,7 @@ final class CommittedLengths {
   boolean ask(Turn turn, Locate ask) {
     FileEntry file = turn.state().names().file(ask.fileId());
     int index = ask.firstChunk();
-    // A chunkserver of fd3f04f6 does not know the order.
-    if (!turn.state().isUpgraded() || file == null || index < 0 || index >= file.chunks().size()) {
+    if (file == null || index < 0 || index >= file.chunks().size()) {
       return false;
     }
     ChunkEntry chunk = turn.state().chunk(file.chunks().get(index));

@@ -106,7 +106,7 @@ final class HeapRoom {
         count(names.folder(FolderRow.ROOT).below())
             + count(names.folder(FolderRow.HIDDEN).below())
             - ofBackups;
-    return state.chunks().size() > most(state) * SHORT
+    return state.chunks().size() > files * SHORT
         || exceeds(state, lasting, SHORT)
         || (ofBackups == 0 && exceeds(state, names.size(), MOST_WITH_BACKUP));
   }
@@ -136,13 +136,11 @@ final class HeapRoom {
     String why;
     if (count > most) {
       String limit =
-          most(state) == files && files < ownFiles
+          files < ownFiles
               ? "the voter with the smallest heap allows; see troupe.gfs.master.files"
               : !followsHeap
                   ? "troupe.gfs.master.files allows"
-                  : state.isUpgraded()
-                      ? "its heap allows; see troupe.gfs.master.files"
-                      : "troupe.gfs.master.files allows until all nodes are upgraded";
+                  : "its heap allows; see troupe.gfs.master.files";
       why = String.format(Locale.ROOT, "the master has %,d %s, as many as %s", most, what, limit);
     } else if (isAbove(state, 1)) {
       why = "the names fill the master's share of its heap; see troupe.gfs.master.files";
@@ -160,27 +158,21 @@ final class HeapRoom {
     return allFollowHeaps ? HeapRules.namesBeside(files, 0) : files;
   }
 
-  private int most(Metadata state) {
-    return followsHeap && !state.isUpgraded() ? HeapRules.FORMER_FILES : files;
-  }
-
   private boolean sharesHeap(Metadata state) {
     return allFollowHeaps && state.names().packs().size() > 0;
   }
 
   private int mostNames(Metadata state) {
-    return sharesHeap(state) ? HeapRules.namesBeside(files, state.chunks().size()) : most(state);
+    return sharesHeap(state) ? HeapRules.namesBeside(files, state.chunks().size()) : files;
   }
 
   private int mostChunks(Metadata state) {
-    return sharesHeap(state) ? HeapRules.chunksBeside(files, state.names().size()) : most(state);
+    return sharesHeap(state) ? HeapRules.chunksBeside(files, state.names().size()) : files;
   }
 
   /** Long names and snapshots take more than the count shows. */
   private boolean isAbove(Metadata state, double part) {
     long bytes = state.names().tables().heapBytes() + state.chunks().size() * LOCATION_BYTES;
-    return followsHeap
-        && state.isUpgraded()
-        && bytes > part * mostNames(state) * GfsSettings.Master.FILE_BYTES;
+    return followsHeap && bytes > part * mostNames(state) * GfsSettings.Master.FILE_BYTES;
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.gfs.master;
 
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Tells the master about the other nodes of its cluster. No call blocks. */
@@ -8,33 +9,11 @@ import org.apache.pekko.annotation.InternalApi;
 public interface Peers {
 
   /** Without a cluster that could tell more. */
-  Peers UPGRADED = List::of;
+  Peers NONE = new Peers() {};
 
-  /** The names of the nodes that are seen to run fd3f04f6. */
-  List<String> older();
-
-  /** Whether none does, not even among those that are down. */
-  default boolean areUpgraded() {
-    return older().isEmpty();
-  }
-
-  /**
-   * The names of the voters that may run a release without objects.
-   *
-   * @param onlySeen whether to leave out those that are down
-   */
-  default List<String> withoutObjects(boolean onlySeen) {
-    return List.of();
-  }
-
-  /** Whether all voters, and all other nodes that are known, run a release with packs. */
-  default boolean readPacks() {
-    return true;
-  }
-
-  /** The same for a release with quotas. */
-  default boolean readQuotas() {
-    return true;
+  /** Why the cluster version allows no quota yet. */
+  default Optional<String> refusalOfQuotas() {
+    return Optional.empty();
   }
 
   /** The lowest {@code troupe.gfs.master.files} that a voter has told of. */

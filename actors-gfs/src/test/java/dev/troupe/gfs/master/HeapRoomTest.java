@@ -19,10 +19,6 @@ class HeapRoomTest {
     return new HeapRoom(
         GfsSettings.of(ConfigFactory.load()),
         new Peers() {
-          @Override
-          public List<String> older() {
-            return List.of();
-          }
 
           @Override
           public int mostFiles() {

@@ -248,7 +248,9 @@ final class MapReduceWorld implements AutoCloseable {
           if (world.nodeName().equals(REGISTRY_NODE)) {
             context.watch(
                 context.spawn(
-                    JobRegistry.create(settings, clock, network, files, status -> {}), "registry"));
+                    JobRegistry.create(
+                        settings, clock, network, files, status -> {}, this::refusalOfNewJobs),
+                    "registry"));
           }
           Runnable hostDrivers =
               () -> {
@@ -358,5 +360,10 @@ final class MapReduceWorld implements AutoCloseable {
   public void close() {
     sim.close();
     delete(disks);
+  }
+
+  /** Stands for the cluster version, which rises with the last worker. */
+  private Optional<String> refusalOfNewJobs() {
+    return old.keySet().stream().findFirst().map(node -> node + " runs an older Troupe");
   }
 }

@@ -112,14 +112,7 @@ class PipelineStagesTest {
   }
 
   @Test
-  void aStageIsRefusedWhileNoWorkerIsUpgraded() {
-    try (OneOwner jobs = world("n1", "n2", "n3")) {
-      assertThatThrownBy(() -> run(jobs, 1)).hasMessageContaining("finish the upgrade");
-    }
-  }
-
-  @Test
-  void aStageWithNewOperatorsRunsOnlyOnWorkersThatHaveThem() {
+  void aStageWithNewOperatorsIsRefusedUntilTheClusterVersionRises() {
     try (OneOwner jobs = new OneOwner(disks, "PipelineStagesTest")) {
       List.of("n2", "n3").forEach(node -> jobs.world.makeOld(node, JobFormat.PIPELINES));
       jobs.putText("/text", 1_000);
@@ -128,10 +121,14 @@ class PipelineStagesTest {
       Map<String, String> parameters = new TreeMap<>(stage(1).parameters());
       parameters.put(JobFormat.NEEDS_TABLES, "true");
 
-      jobs.ask(client -> client.submit("stage", stage(1).withParameters(parameters)));
+      JobSpec stage = stage(1).withParameters(parameters);
 
+      assertThatThrownBy(() -> jobs.ask(client -> client.submit("early", stage)))
+          .hasMessageContaining("n2 runs an older Troupe");
+
+      List.of("n2", "n3").forEach(jobs.world::upgrade);
+      jobs.ask(client -> client.submit("stage", stage));
       assertThat(jobs.awaitEnd("stage", LIMIT).phase()).isEqualTo(JobPhase.DONE);
-      assertThat(folders(jobs)).extracting(Path::getParent).containsOnly(jobs.world.disk("n1"));
     }
   }
 

@@ -48,9 +48,7 @@ public record Setup(
   }
 
   int leastWorkerFormat() {
-    if (JobFormatRules.needsTables(spec)) {
-      return JobFormat.TABLES;
-    }
+
     return JobFormatRules.needsNewest(spec) ? JobFormat.PIPELINES : format;
   }
 }

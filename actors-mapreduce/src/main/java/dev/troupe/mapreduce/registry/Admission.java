@@ -21,11 +21,8 @@ import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.JobFormatRules;
-import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.GivenInputs;
-import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.net.NodeClock;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +34,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -63,10 +61,16 @@ public final class Admission {
   private final NodeClock clock;
   private final JobFiles files;
   private final KnownWorkers workers;
+  private final Supplier<Optional<String>> refusalOfNewJobs;
   private final Set<String> planning = new TreeSet<>();
 
   public Admission(
-      MapReduceSettings.Limits limits, NodeClock clock, JobFiles files, KnownWorkers workers) {
+      MapReduceSettings.Limits limits,
+      NodeClock clock,
+      JobFiles files,
+      KnownWorkers workers,
+      Supplier<Optional<String>> refusalOfNewJobs) {
+    this.refusalOfNewJobs = refusalOfNewJobs;
     this.limits = limits;
     this.clock = clock;
     this.files = files;
@@ -159,8 +163,6 @@ public final class Admission {
     if (ChainJob.chainOf(ChainJob.stepId(job, 1)).isEmpty()
         || !JobPaths.isId(ChainJob.stepId(job, Integer.MAX_VALUE))) {
       return new Refuse(false, "a chain cannot have the id " + job);
-    } else if (workers.anyLacksPipelines()) {
-      return new Refuse(false, VersionMark.BACKGROUND_NEEDS_UPGRADE);
     }
     JobAccepted chain = AcceptedJobs.ofChain(job, spec, clock.wallMillis());
     return ifRoom(state, submit, chain);
@@ -242,14 +244,10 @@ public final class Admission {
     if (!plan.refusal().isEmpty()) {
       return new Refuse(false, plan.refusal());
     }
-    if (PipelineStage.is(plan.spec()) && workers.allLack(JobFormat.PIPELINES)) {
-      return new Refuse(false, VersionMark.PIPELINES_NEED_UPGRADE);
-    }
-    if (LoggedFiles.areIn(plan.spec()) && workers.allLack(JobFormat.PIPELINES)) {
-      return new Refuse(false, "Delta Lake needs a newer version of Troupe on the workers");
-    }
-    if (JobFormatRules.needsTables(plan.spec()) && workers.allLack(JobFormat.TABLES)) {
-      return new Refuse(false, JobFormat.TABLES_NEED_UPGRADE);
+    Optional<String> tooNew =
+        refusalOfNewJobs.get().filter(why -> JobFormatRules.needsTables(plan.spec()));
+    if (tooNew.isPresent()) {
+      return new Refuse(false, tooNew.get());
     }
     String output = plan.spec().outputFolder();
     if (state.underWay().anyMatch(other -> isInTheWay(other.spec(), plan.spec()))) {

@@ -69,16 +69,6 @@ public final class KnownWorkers {
     return reports().stream().anyMatch(report -> report.format() < JobFormat.CURRENT);
   }
 
-  boolean anyLacksPipelines() {
-    return reports().stream().anyMatch(report -> report.format() < JobFormat.PIPELINES);
-  }
-
-  /** Whether there are workers, but none of them knows this {@link JobFormat}. */
-  boolean allLack(int format) {
-    List<WorkerReport> all = reports();
-    return !all.isEmpty() && all.stream().allMatch(one -> one.format() < format);
-  }
-
   /** Whether the registry is too new to have heard any. A job's format depends on what they say. */
   boolean areAwaited() {
     return heard.isEmpty() && clock.monotonicNanos() - firstReportsDue < 0;

@@ -18,6 +18,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,7 @@ public final class Lanes {
   /** The node {@code at} this address takes them there. */
   public record Here(String at, String host, int port) implements Message {}
 
+  private static final String FENCED = "/";
   private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
   private static final String NAME = "raft-lanes";
 
@@ -57,7 +59,7 @@ public final class Lanes {
   private final String self;
   private final LaneDoor door;
   private final Map<String, LanePeer> peers = new ConcurrentHashMap<>();
-  private final Map<String, byte[]> names = new ConcurrentHashMap<>();
+  private volatile Names names = new Names("");
 
   private Lanes(ActorSystem<?> system, LaneSettings settings) {
     this.settings = settings;
@@ -114,6 +116,13 @@ public final class Lanes {
    */
   public void register(String name, ActorRef<Object> receiver) {
     door.register(name, receiver);
+    door.register(FENCED + name, receiver);
+  }
+
+  /** From now on names the receivers so that a program before 0.6 finds none. */
+  @InternalApi
+  public void fence() {
+    names = new Names(FENCED);
   }
 
   /** Where this node takes lanes. */
@@ -161,7 +170,7 @@ public final class Lanes {
   }
 
   private ByteBuf encode(ByteBufAllocator alloc, String receiver, Object message) {
-    byte[] name = names.computeIfAbsent(receiver, text -> text.getBytes(StandardCharsets.US_ASCII));
+    byte[] name = names.of(receiver);
     return codec.write(
         message,
         (body, bodyLength) -> {
@@ -173,5 +182,17 @@ public final class Lanes {
               .writeBytes(name)
               .writeBytes(body, 0, bodyLength);
         });
+  }
+
+  /** The receivers' names as frames have them. */
+  private record Names(String prefix, Map<String, byte[]> encoded) {
+    Names(String prefix) {
+      this(prefix, new ConcurrentHashMap<>());
+    }
+
+    byte[] of(String receiver) {
+      return encoded.computeIfAbsent(
+          receiver, it -> (prefix + it).getBytes(StandardCharsets.US_ASCII));
+    }
   }
 }

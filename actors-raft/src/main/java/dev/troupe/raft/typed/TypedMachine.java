@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
   private final RaftBehavior<S> behavior;
   private final Codec codec;
   private final Handlers<S> handlers;
+  private final Supplier<Optional<String>> refusalOfTimers;
   private StateHistory<S> history;
   private Timers timers = new Timers();
   private RunAhead<S> ahead;
@@ -36,11 +38,24 @@ final class TypedMachine<S> implements SpeculativeMachine {
   private volatile Optional<String> snapshotFailure = Optional.empty();
 
   TypedMachine(RaftBehavior<S> behavior, Codec codec, byte[] firstState) {
+    this(behavior, codec, firstState, Optional::empty);
+  }
+
+  /**
+   * @param refusalOfTimers why no command may start a timer yet; only the leader asks it
+   */
+  TypedMachine(
+      RaftBehavior<S> behavior,
+      Codec codec,
+      byte[] firstState,
+      Supplier<Optional<String>> refusalOfTimers) {
+    this.refusalOfTimers = refusalOfTimers;
     this.behavior = behavior;
     this.codec = codec;
     this.handlers = new Handlers<>(behavior, codec);
     this.history = historyFrom(firstState);
-    this.ahead = new RunAhead<>(behavior.group(), codec, handlers, history, timers);
+    this.ahead =
+        new RunAhead<>(behavior.group(), codec, handlers, history, timers, refusalOfTimers);
   }
 
   private StateHistory<S> historyFrom(byte[] state) {
@@ -351,7 +366,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
               + e.getMessage(),
           e);
     }
-    ahead = new RunAhead<>(behavior.group(), codec, handlers, history, timers);
+    ahead = new RunAhead<>(behavior.group(), codec, handlers, history, timers, refusalOfTimers);
     snapshot.difference(behavior, codec, state()).ifPresent(why -> diverge(why, null));
     snapshot.timers().forEach(it -> handlers.misreading(it).ifPresent(why -> diverge(why, null)));
   }

@@ -170,8 +170,8 @@ final class GfsGateway implements AutoCloseable {
   }
 
   private void change(Request in, Function<Gfs, CompletionStage<?>> change) throws IOException {
-    if (!node.mastersKnowClientsByName()) {
-      throw new Gateway.Busy("GFS has no master now, or the voters are not all upgraded");
+    if (node.masterNode().isEmpty()) {
+      throw new Gateway.Busy("GFS has no master now");
     }
     try (Gfs once = node.connectNamedBy(new SharedName(in.number(0)))) {
       in.answer(change.apply(confined(once, in)));

@@ -64,7 +64,7 @@ public final class GfsService implements DeclaredService {
   @Override
   public List<String> announcements(Config config, NodeSettings node) {
     return Stream.of(
-            List.of(GfsNode.OBJECTS, GfsNode.PACKS, GfsNode.QUOTAS),
+            List.of(GfsNode.OBJECTS, GfsNode.PACKS),
             GfsNode.filesRoles(GfsSettings.of(config)),
             WebHdfsPort.announcements(config, node))
         .flatMap(List::stream)

@@ -63,7 +63,7 @@ final class GfsSocket {
   private static CompletionStage<?> serve(Call call, GfsNode gfs, Audit audit) {
     if (isRepeatable(call)) {
       return (CompletionStage<?>) call.on(gfs.client());
-    } else if (isChange(call) && gfs.mastersKnowClientsByName()) {
+    } else if (isChange(call) && gfs.masterNode().isPresent()) {
       return new DeletionAudit(audit, Origin.SOCKET, gfs.client())
           .around(
               call.method().getName(),

@@ -1,8 +1,10 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.CommandFailure;
 import dev.troupe.app.node.settings.ChosenPort;
 import dev.troupe.journal.DamagedJournalException;
+import dev.troupe.raft.version.ClusterVersion;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -96,7 +98,7 @@ public final class NodeRuntime {
     try {
       node = NodeSystem.start(config, settings, generation, factory);
     } catch (Exception e) {
-      if (generation == 1 || e instanceof DamagedJournalException) {
+      if (generation == 1 || e instanceof DamagedJournalException || e instanceof CommandFailure) {
         throw e;
       }
       LOG.warn("ActorSystem {} could not begin", generation, e);
@@ -113,6 +115,7 @@ public final class NodeRuntime {
     }
     node.ended().toCompletableFuture().get();
     node.closeServices();
+    NodeSystem.requireVersion(ClusterVersion.get(node.system()));
     return Duration.ofNanos(System.nanoTime() - began);
   }
 

@@ -1,6 +1,8 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
 import dev.troupe.app.audit.AuditLog;
 import dev.troupe.app.audit.AuditSettings;
 import dev.troupe.app.metrics.NodeMetrics;
@@ -11,6 +13,7 @@ import dev.troupe.app.node.services.RunningNode;
 import dev.troupe.app.node.services.UserPeers;
 import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.users.ClusterUsers;
+import dev.troupe.raft.version.ClusterVersion;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
@@ -54,7 +57,9 @@ public final class NodeSystem {
         ActorSystem.create(NodeGuardian.create(), NodeSettings.SYSTEM, config);
     NodeMetrics metrics = new NodeMetrics();
     NodeServices services = null;
+    ClusterVersion version = null;
     try {
+      version = ClusterVersion.get(system);
       RemotingStopLimit.set(system, RemotingStopLimit.LIMIT);
       AuditLog.start(system, settings.name(), settings.data(), auditSettings(config));
       var users = ClusterUsers.start(system, new UserPeers(system, settings), settings.data());
@@ -70,7 +75,15 @@ public final class NodeSystem {
       metrics.close();
       system.terminate();
       awaitEnd(system, settings.stopLimit());
+      requireVersion(version);
       throw e;
+    }
+  }
+
+  /** Throws if the cluster version has ended this node, which no restart would mend. */
+  static void requireVersion(ClusterVersion version) {
+    if (version != null && version.whyEnded().isPresent()) {
+      throw new CommandFailure(ExitCode.FAILED, version.whyEnded().get());
     }
   }
 

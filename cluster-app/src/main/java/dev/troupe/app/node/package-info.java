@@ -15,9 +15,7 @@
  *   <li>{@code masters.founders}, {@code zookeeper.founders}, {@code users.founders} and {@code
  *       store.groups} list the first voters of those groups. {@code store.joined} marks an added
  *       node, and {@code store.former} lists the voters that have left.
- *   <li>{@code store.revision-N} and {@code zookeeper.longWrites} mark that all members understand
- *       newer commands, or writes of over 1 MiB. {@code users.user-ids} marks that all voters keep
- *       the ids of users.
+ *   <li>{@code journal/cluster-version} keeps the cluster version.
  *   <li>{@code craq.secret}, {@code aurora.secret}, {@code vm.secret}, {@code audit.secret}, {@code
  *       backup.secret} and {@code sftp-keys.secret} admit commands. {@code last-backup} has the
  *       time of the last good backup.

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ExitCode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,9 @@ public final class ClusterView {
 
   /** In the status of a voter's store: the names of those that have left its group. */
   @InternalApi public static final String FORMER_VOTERS = "formerVoters";
+
+  /** The field of a node's status with the cluster version. */
+  @InternalApi public static final String VERSION = "clusterVersion";
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -214,7 +218,16 @@ public final class ClusterView {
     ObjectNode json = JSON.objectNode();
     ArrayNode list = json.putArray("nodes");
     nodes.forEach(node -> list.add(json(node)));
+    version().ifPresent(version -> json.set(VERSION, version));
     return json;
+  }
+
+  /** The latest that a node knows, by a voter's word if possible. Nodes before 0.6 know none. */
+  Optional<JsonNode> version() {
+    return nodes.stream()
+        .sorted(Comparator.comparing(node -> !votes(node)))
+        .flatMap(node -> node.status().map(it -> it.get(VERSION)).stream())
+        .min(Comparator.comparing(version -> version.hasNonNull("waitsFor")));
   }
 
   private ObjectNode json(NodeView node) {

@@ -1,6 +1,6 @@
 package dev.troupe.app.ops;
 
-import dev.troupe.cluster.TextFile;
+import dev.troupe.journal.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -38,10 +38,18 @@ public final class StatusTable {
       }
       members.forEach(member -> rows.add(row(node, memberCells(view, member))));
     }
-    return Stream.of(rows, services(view), taskLimits(view), disks(view), builds(view))
+    return Stream.of(
+            rows, services(view), taskLimits(view), disks(view), builds(view), version(view))
         .filter(table -> !table.isEmpty())
         .map(TextTable::of)
         .collect(Collectors.joining("\n"));
+  }
+
+  private static List<List<String>> version(ClusterView view) {
+    return view.version()
+        .map(it -> List.of(it.path("version").asText(), it.path("waitsFor").asText("-")))
+        .map(row -> List.of(List.of("CLUSTER VERSION", "WAITS BECAUSE"), row))
+        .orElse(List.of());
   }
 
   private static List<List<String>> builds(ClusterView view) {

@@ -10,6 +10,7 @@ import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.audit.Origin;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Users;
+import dev.troupe.raft.version.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -48,14 +49,6 @@ public final class ClusterUsers {
    * @param missing the others, with the reasons
    */
   public record Nodes(SortedMap<String, String> present, List<String> missing) {}
-
-  /**
-   * The nodes that may be of an earlier release, with the reasons.
-   *
-   * @param withoutWithdrawals the voters that may not know all kinds of changes
-   * @param withoutIds the nodes that may drop a user's tag
-   */
-  public record Older(List<String> withoutWithdrawals, List<String> withoutIds) {}
 
   /**
    * The result of a change.
@@ -179,38 +172,31 @@ public final class ClusterUsers {
    *
    * @param id of an earlier user, whom an added one is to continue
    */
-  public CompletionStage<Changed> change(
-      String json, Optional<String> id, Nodes nodes, Older older, Origin by) {
+  public CompletionStage<Changed> change(String json, Optional<String> id, Nodes nodes, Origin by) {
     UserChange change = UserJson.read(json, UserChange.class);
     List<String> names = change.users().stream().map(User::name).toList();
     String who = by.user().isEmpty() ? "the node's account" : by.user();
     LOG.info("{} asks to change users: {} {}", who, change.kind(), names);
-    if (change.kind() == UserChange.Kind.REPLACE && !older.withoutWithdrawals().isEmpty()) {
-      throw new TooFewNodes(
-          "the backup knows of access that was withdrawn, and ending it needs every voter, but "
-              + String.join(", ", older.withoutWithdrawals())
-              + "; the users are unchanged");
-    } else if (change.kind() != UserChange.Kind.ADD && !change.kind().isOfRestore()) {
+    if (change.kind() != UserChange.Kind.ADD && !change.kind().isOfRestore()) {
       return commit(change, nodes, by);
     }
     return read(UserChanger.UNCHANGED)
-        .thenCompose(list -> commit(checked(list, change, id, older), nodes, by));
+        .thenCompose(list -> commit(checked(list, change, id), nodes, by));
   }
 
-  private static UserChange checked(
-      UserList list, UserChange given, Optional<String> id, Older older) {
+  private UserChange checked(UserList list, UserChange given, Optional<String> id) {
     if (given.kind() == UserChange.Kind.RESTORE && given.basis() == 0) {
       requireOnlyNew(list, given);
     }
-    boolean allKeepTags = older.withoutIds().isEmpty();
+    Optional<String> refusal = ClusterVersion.get(system).refusal(6, "telling the two users apart");
+    boolean allKeepTags = refusal.isEmpty();
     UserChange change = IdRules.withIds(list, given, id, new SecureRandom().nextInt(), allKeepTags);
     for (User user : change.users()) {
       if (!allKeepTags && !user.tag().isEmpty()) {
         UserRules.decide(list, change, list.id()); // that the user exists is the better answer
         throw new TooFewNodes(
-            "the name %s was used before, and only upgraded nodes can tell the two users apart, but %s%s"
-                .formatted(
-                    user.name(), String.join(", ", older.withoutIds()), UserChanger.UNCHANGED));
+            "the name %s was used before, and %s%s"
+                .formatted(user.name(), refusal.get(), UserChanger.UNCHANGED));
       }
     }
     return change;

@@ -27,10 +27,7 @@ public final class UsersClient {
   /** A field in the status of the nodes that record them. */
   public static final String KNOWS_WITHDRAWALS = "withdrawals";
 
-  /**
-   * A field in the status of the nodes that keep users' ids. In the status of the users' group it
-   * is true once all voters are known to.
-   */
+  /** A field in the status of the nodes that keep users' ids. */
   public static final String KNOWS_IDS = "user-ids";
 
   private final ServiceClient node;

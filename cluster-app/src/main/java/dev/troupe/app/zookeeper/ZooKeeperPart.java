@@ -7,7 +7,6 @@ import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.RoleGroup;
 import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.node.membership.UpgradedMembers;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.zookeeper.ServerReport;
@@ -30,7 +29,7 @@ import java.util.stream.Stream;
 /** One node's part of ZooKeeper. */
 final class ZooKeeperPart implements NodeService.Running {
   private final RoleGroup group;
-  private final UpgradedMembers upgraded;
+
   private final ZooKeeperMember member;
   private final ZooKeeperMeters meters;
   private final long fullTreeBytes;
@@ -43,10 +42,7 @@ final class ZooKeeperPart implements NodeService.Running {
     ZooKeeperSettings settings = ZooKeeperSettings.of(node.system().settings().config());
     Consumer<ChannelPipeline> tls = node.clientTls("ZooKeeper");
     group = new RoleGroup(node.system(), node.settings(), node.cluster(), RoleVoters.ZOOKEEPER);
-    String name = node.settings().name();
-    upgraded =
-        new UpgradedMembers(name, node.settings().data(), ZooKeeperService.NAME, "longWrites");
-    ZooKeeperNode own = ZooKeeperNode.start(node.system(), group::start, upgraded::all);
+    ZooKeeperNode own = ZooKeeperNode.start(node.system(), group::start);
     member = own.member();
     // The tree stays below its limit, as the write that would pass it is refused.
     fullTreeBytes = settings.maxTreeBytes() - settings.maxTreeBytes() / 50;
@@ -61,9 +57,6 @@ final class ZooKeeperPart implements NodeService.Running {
     }
     routes = new CommandRoutes(node.system(), member, own.admin());
     tree = TreeRoutes.of(node.system(), Optional.of(member));
-    if (settings.hasLongWrites()) {
-      upgraded.follow(node.system(), group);
-    }
   }
 
   /** A server that is too busy to report in time still serves, and only its figures are missing. */
@@ -76,7 +69,7 @@ final class ZooKeeperPart implements NodeService.Running {
             "this node has no vote in ZooKeeper's group",
             "no leader known of ZooKeeper's group");
     status.details().put("address", Member.withPort(host, port.port()));
-    upgraded.tell(status.details().put("maxRequestBytes", member.maxRequestBytes()));
+    status.details().put("maxRequestBytes", member.maxRequestBytes()).put("longWrites", true);
     return member
         .report(ServerReport.Detail.SUMS, limit)
         .handle(
@@ -128,7 +121,7 @@ final class ZooKeeperPart implements NodeService.Running {
 
   @Override
   public void close() {
-    upgraded.close();
+
     routes.close();
     port.close();
     group.close();

@@ -2,7 +2,6 @@ package dev.troupe.app.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
@@ -39,12 +38,5 @@ class BuildInfoTest {
     assertThat(build.text()).isEqualTo("commit unknown, date unknown, format " + BuildInfo.FORMAT);
     assertThat(BuildInfo.ofJson(build.json())).isEqualTo(build);
     assertThat(built("${git.commit.id.abbrev}", "")).isEqualTo(build);
-  }
-
-  @Test
-  void theUpgradePageNamesTheFormat() {
-    assertThat(Path.of("../docs/operate/upgrade.md"))
-        .content()
-        .contains("This version has format " + BuildInfo.FORMAT + ".");
   }
 }

@@ -23,6 +23,7 @@ final class Committer implements Runnable {
   private final Room room;
   private final Reserve reserve;
   private final AtomicReference<Exception> failureBeside = new AtomicReference<>();
+  final boolean isNew;
   private volatile Engine engine;
   private volatile Engine opened;
   private volatile JournalException failure;
@@ -41,6 +42,7 @@ final class Committer implements Runnable {
     this.counters = counters;
     this.room = new Room(disk, settings.dir(), settings.minFreeBytes());
     this.reserve = new Reserve(disk, settings.dir(), settings.reserveBytes());
+    this.isNew = new Inspection(settings, disk).isEmpty();
     openFirst();
   }
 
@@ -92,9 +94,13 @@ final class Committer implements Runnable {
 
   /** What can be read; throws if nothing can at the moment. */
   Events events() {
+    return engine().events();
+  }
+
+  Engine engine() {
     Engine open = engine;
     if (open != null) {
-      return open.events();
+      return open;
     }
     JournalException why = failure;
     throw why != null ? why : new JournalClosedException("the journal is closed");

@@ -120,9 +120,16 @@ final class Engine {
     housekeeper.reclaimIfWorthwhile(urgent);
   }
 
-  /** To be called before a {@link SliceIndex} is written. */
+  /**
+   * Shuts out the programs that would store events and leave them out of the {@link SliceIndex}.
+   */
   void allowSlices() {
-    Migration.allowSlices(tables);
+    raiseFormat(Migration.WITH_SLICES);
+  }
+
+  /** For any thread. */
+  synchronized void raiseFormat(long format) {
+    Migration.raise(tables, format);
   }
 
   /** Gives the space of deleted events back, however little it is. */

@@ -201,4 +201,12 @@ final class EventStore implements AutoCloseable {
       JournalLog.closeFailed(settings.dir(), e);
     }
   }
+
+  boolean isNew() {
+    return committer.isNew;
+  }
+
+  void raiseFormat(long format) {
+    committer.engine().raiseFormat(format);
+  }
 }

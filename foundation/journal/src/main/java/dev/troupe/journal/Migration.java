@@ -20,6 +20,9 @@ final class Migration {
   /** Format 2 with a {@link SliceIndex}. */
   static final long WITH_SLICES = 3;
 
+  /** From 6 on the format is the cluster version that a program needs; the tables are as in 3. */
+  static final long NEWEST = 6;
+
   private static final int BATCH = 1_000;
 
   private Migration() {}
@@ -47,10 +50,10 @@ final class Migration {
     tables.flush();
   }
 
-  /** Shuts out the versions that would store events and leave them out of the index. */
-  static void allowSlices(Tables tables) {
-    if (tables.format() < WITH_SLICES) {
-      tables.setFormat(WITH_SLICES);
+  /** Shuts out the programs that do not know this format. */
+  static void raise(Tables tables, long format) {
+    if (tables.format() < format) {
+      tables.setFormat(format);
       tables.flush();
     }
   }

@@ -1,9 +1,13 @@
 package dev.troupe.journal;
 
+import com.typesafe.config.Config;
+import java.nio.file.Files;
+import java.util.Optional;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The data folder of an ActorSystem, shared by the plugins {@code troupe.journal} and {@code
@@ -44,6 +48,27 @@ public final class TroupeJournal implements Extension {
    */
   public static TroupeJournal get(ClassicActorSystemProvider system) {
     return Id.INSTANCE.get(system);
+  }
+
+  /** As {@link #get}, but empty instead of making a new journal. */
+  @InternalApi
+  public static Optional<TroupeJournal> ifUsed(ClassicActorSystemProvider system) {
+    Config config = system.classicSystem().settings().config().getConfig("troupe.journal");
+    return Files.isDirectory(JournalSettings.from(config).tablesFolder())
+        ? Optional.of(get(system))
+        : Optional.empty();
+  }
+
+  /** Whether the folder was empty when this ActorSystem opened it. */
+  @InternalApi
+  public boolean isNew() {
+    return store.isNew();
+  }
+
+  /** Blocks until no program before this cluster version can open the folder any more. */
+  @InternalApi
+  public void raiseFormat(int version) {
+    store.raiseFormat(version);
   }
 
   /** How long the disk has taken so far. */

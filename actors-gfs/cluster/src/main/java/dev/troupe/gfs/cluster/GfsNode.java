@@ -2,7 +2,6 @@ package dev.troupe.gfs.cluster;
 
 import com.typesafe.config.Config;
 import dev.troupe.cluster.ClusterNode;
-import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.cluster.Once;
 import dev.troupe.gfs.ChunkServerStatus;
@@ -42,14 +41,11 @@ public final class GfsNode implements Extension {
   /** The role of the other members, so that a new master does not wait for their chunkservers. */
   static final String NO_CHUNKS = "gfs-client";
 
-  /** The role of the members that can read an operation log with objects. */
+  /** A master of 0.5 takes objects only if all voters have this role. */
   @InternalApi public static final String OBJECTS = "gfs-objects";
 
-  /** The role of the members that can read packed files, and an operation log with packs. */
+  /** Likewise for packs. A node of 0.5 announces it before {@link #OBJECTS}. */
   @InternalApi public static final String PACKS = "gfs-packs";
-
-  /** The role of the members that can read an operation log with quotas. */
-  @InternalApi public static final String QUOTAS = "gfs-quotas";
 
   private static final String CHUNK_SERVER = "troupe.cluster.gfs.chunkserver";
   private static final NodeExtensionId<GfsNode> ID = new NodeExtensionId<>(GfsNode::new);
@@ -73,9 +69,10 @@ public final class GfsNode implements Extension {
     if (chunkServer.isEmpty()) {
       node.announce(NO_CHUNKS);
     }
-    node.announce(QUOTAS);
+
     node.announce(PACKS);
     node.announce(OBJECTS);
+    node.refuseMixIf(roles -> roles.contains(OBJECTS) && !roles.contains(PACKS));
     client = new Once<>(() -> connect(node.network()));
     hints =
         system
@@ -148,18 +145,6 @@ public final class GfsNode implements Extension {
   @InternalApi
   public Gfs connectNamedBy(RandomGenerator random) {
     return connect(node.network(), ClientSettings.of(node.system().settings().config()), random);
-  }
-
-  /**
-   * Whether every possible master recognises a request that another process repeats under the same
-   * client's name. That came with the same release as objects.
-   */
-  @InternalApi
-  public boolean mastersKnowClientsByName() {
-    List<String> upgraded =
-        node.directory().playing(OBJECTS).stream().map(Directory.Node::name).toList();
-    return masterNode().filter(upgraded::contains).isPresent()
-        && upgraded.containsAll(node.groups().voters().keySet());
   }
 
   /** The name of the node that has the master now, where known. */

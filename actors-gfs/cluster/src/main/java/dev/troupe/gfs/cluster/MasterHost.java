@@ -45,12 +45,6 @@ final class MasterHost implements Peers {
   private final Supplier<ActorRef<Standby.Command>> standby = new Once<>(this::startStandby);
   private final List<String> actors;
 
-  /** Remembered, so that a voter which has stopped since holds nothing up. */
-  private final Set<String> withObjects = ConcurrentHashMap.newKeySet();
-
-  private final Set<String> withPacks = ConcurrentHashMap.newKeySet();
-  private final Set<String> withQuotas = ConcurrentHashMap.newKeySet();
-
   /** By voter; remembered, since one that has stopped must hold all names when it is back. */
   private final Map<String, Integer> files = new ConcurrentHashMap<>();
 
@@ -65,7 +59,7 @@ final class MasterHost implements Peers {
     this.actors = new ArrayList<>(node.masters().host(GfsNode.ROLE, GfsActors.MASTER, this::begin));
     if (!actors.isEmpty()) {
       actors.add(standby.get().path().name());
-      directory.subscribe(nodes -> nodes.values().forEach(this::noteRelease));
+
       directory.subscribe(nodes -> nodes.values().forEach(this::noteFiles));
       GfsNode.filesRoles(settings).forEach(node::announce);
     }
@@ -80,54 +74,8 @@ final class MasterHost implements Peers {
   }
 
   @Override
-  public List<String> older() {
-    return directory.nodes().values().stream()
-        .filter(other -> !other.roles().contains(Directory.CLUSTER_NODE))
-        .map(Directory.Node::name)
-        .toList();
-  }
-
-  @Override
-  public boolean areUpgraded() {
-    return node.masters().areVotersUpgraded() && older().isEmpty();
-  }
-
-  private void noteRelease(Directory.Node other) {
-    note(other, GfsNode.OBJECTS, withObjects);
-    note(other, GfsNode.PACKS, withPacks);
-    note(other, GfsNode.QUOTAS, withQuotas);
-  }
-
-  private static void note(Directory.Node other, String role, Set<String> having) {
-    if (other.roles().contains(role)) {
-      having.add(other.name());
-    } else if (runsGfs(other)) {
-      having.remove(other.name());
-    }
-  }
-
-  @Override
-  public boolean readPacks() {
-    return allHave(GfsNode.PACKS, withPacks);
-  }
-
-  @Override
-  public boolean readQuotas() {
-    return allHave(GfsNode.QUOTAS, withQuotas);
-  }
-
-  private boolean allHave(String role, Set<String> having) {
-    Map<String, Directory.Node> known = directory.nodes();
-    return known.values().stream()
-            .filter(MasterHost::runsGfs)
-            .allMatch(other -> other.roles().contains(role))
-        && node.masters().candidates().stream()
-            .allMatch(voter -> having.contains(voter) || playsOtherSystems(known.get(voter)));
-  }
-
-  /** Such a voter never has the master. */
-  private static boolean playsOtherSystems(Directory.Node voter) {
-    return !showsNoSystem(voter) && !runsGfs(voter);
+  public Optional<String> refusalOfQuotas() {
+    return node.versionRefusal(6, "a quota");
   }
 
   private void noteFiles(Directory.Node other) {
@@ -155,20 +103,6 @@ final class MasterHost implements Peers {
     return node.masters().candidates().stream()
         .mapToInt(voter -> files.getOrDefault(voter, Integer.MAX_VALUE))
         .reduce(Integer.MAX_VALUE, Math::min);
-  }
-
-  private static boolean runsGfs(Directory.Node other) {
-    return other.roles().contains(GfsNode.ROLE) || other.roles().contains(GfsNode.NO_CHUNKS);
-  }
-
-  @Override
-  public List<String> withoutObjects(boolean onlySeen) {
-    Map<String, Directory.Node> known = directory.nodes();
-    return node.masters().candidates().stream()
-        .sorted()
-        .filter(voter -> !withObjects.contains(voter))
-        .filter(voter -> showsNoSystem(known.get(voter)) ? !onlySeen : runsGfs(known.get(voter)))
-        .toList();
   }
 
   private Behavior<?> begin(Masters.Run run) {

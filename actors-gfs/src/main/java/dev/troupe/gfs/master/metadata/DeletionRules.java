@@ -37,7 +37,7 @@ public final class DeletionRules {
 
   public static Decision delete(GfsSettings settings, Metadata state, Delete ask) {
     Decision plain = NamespaceRules.delete(state.names(), ask);
-    if (plain.events().isEmpty() || !state.isUpgraded()) {
+    if (plain.events().isEmpty()) {
       return plain;
     }
     GfsEvent.Hidden hidden =

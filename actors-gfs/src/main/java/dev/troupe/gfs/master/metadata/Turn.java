@@ -81,11 +81,11 @@ public final class Turn {
     return letters.isEmpty();
   }
 
-  /** Once no older node can become the master, a client gets its answers in bundles. */
+  /** A client gets its answers in bundles. */
   public void sendAll(Network network) {
     Map<Address, List<Answer>> bundled = new LinkedHashMap<>();
     for (Letter letter : letters) {
-      if (state.isUpgraded() && Bundles.takes(letter.to(), letter.message())) {
+      if (Bundles.takes(letter.to(), letter.message())) {
         bundled
             .computeIfAbsent(letter.to(), to -> new ArrayList<>())
             .add((Answer) letter.message());

@@ -13,7 +13,6 @@ import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.net.Address;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -28,29 +27,25 @@ public final class Packs {
   private static final int PART = 500;
 
   private final GfsSettings settings;
-  private final BooleanSupplier allReadPacks;
+
   private final TableSweep sweep = new TableSweep(PART);
 
   /** By the id of an open pack, as far as this life of the master knows. */
   private final TreeMap<Long, Long> heardNanos = new TreeMap<>();
 
-  public Packs(GfsSettings settings, BooleanSupplier allReadPacks) {
+  public Packs(GfsSettings settings) {
     this.settings = settings;
-    this.allReadPacks = allReadPacks;
   }
 
   /** Empty unless the client asks for them, and writers get packs. */
   public Optional<GfsMessage.Answer> terms(Metadata state, GfsMessage.Stat ask) {
-    return ask.wantsPacking() && takesFiles(state)
+    return ask.wantsPacking() && takesFiles()
         ? Optional.of(PackRules.terms(settings, ask.id()))
         : Optional.empty();
   }
 
-  /** A log with a pack shows that an earlier master has seen all nodes upgraded. */
-  private boolean takesFiles(Metadata state) {
-    return settings.packs().maxFileSize() > 0
-        && state.isUpgraded()
-        && (hasPacks(state) || allReadPacks.getAsBoolean());
+  private boolean takesFiles() {
+    return settings.packs().maxFileSize() > 0;
   }
 
   private static boolean hasPacks(Metadata state) {
@@ -75,7 +70,7 @@ public final class Packs {
     // Writers leave the last room to compaction, so that it seldom has to overdraw a disk.
     boolean allowed =
         ask.replication() == 0
-            ? takesFiles(state)
+            ? takesFiles()
                 && !isFull.test(Math.min(settings.chunkSize(), 4L * settings.packs().size()))
             : hasPacks(state);
     return allowed

@@ -6,27 +6,18 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
-import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.MakeFolder;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
-import dev.troupe.gfs.GfsMessage.Refused;
-import dev.troupe.gfs.GfsMessage.Undelete;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.HeapRules;
 import dev.troupe.gfs.Master;
 import dev.troupe.gfs.MasterCommand;
-import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.Metadata;
-import dev.troupe.gfs.master.metadata.WholeCheckpoint;
-import dev.troupe.gfs.objects.Condition;
-import dev.troupe.gfs.objects.ObjectKey;
-import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.protocol.AttributeMessage;
-import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
@@ -58,29 +49,8 @@ class CheckpointsTest {
   private final Sim sim = Sim.seeded(1);
   private final TreeMap<Long, Answer> answers = new TreeMap<>();
   private final List<Object> seen = new ArrayList<>();
-  private List<String> older = List.of("n2");
-  private boolean allSeen = true;
-  private List<String> withoutObjects = List.of("n3");
   private long lastId;
   private int folders;
-
-  private final Peers peers =
-      new Peers() {
-        @Override
-        public List<String> older() {
-          return older;
-        }
-
-        @Override
-        public List<String> withoutObjects(boolean onlySeen) {
-          return withoutObjects;
-        }
-
-        @Override
-        public boolean areUpgraded() {
-          return allSeen && older.isEmpty();
-        }
-      };
 
   CheckpointsTest() {
     sim.node(
@@ -91,7 +61,13 @@ class CheckpointsTest {
           return node(
               Master.withOwnStandby(
                   new Setup(
-                      SETTINGS, network, network, world.random(), now -> {}, peers, Runnable::run),
+                      SETTINGS,
+                      network,
+                      network,
+                      world.random(),
+                      now -> {},
+                      Peers.NONE,
+                      Runnable::run),
                   Standby.create(SETTINGS, world.random())));
         });
   }
@@ -124,37 +100,6 @@ class CheckpointsTest {
     sim.node("master").tell(request.apply(id));
     sim.runUntil("an answer", () -> answers.containsKey(id), Duration.ofSeconds(20));
     return answers.get(id);
-  }
-
-  private Answer makeBucket(String path) {
-    return ask(
-        id ->
-            new ObjectMessage.PutObject(
-                CLIENT,
-                id,
-                new ObjectKey(path, ""),
-                Condition.NONE,
-                ObjectMetadata.NONE.pack(),
-                0,
-                0,
-                List.of(),
-                "",
-                null));
-  }
-
-  @Test
-  void objectsWaitForAllVotersOnce() {
-    older = List.of();
-    sim.runFor(SETTINGS.master().missingAfter().plusSeconds(1));
-    assertThat(makeBucket("/b").toString()).contains("NOT_UPGRADED", "upgrade n3");
-    withoutObjects = List.of();
-    answers.remove(
-        lastId--); // The same request again: an older voter could not read a logged refusal.
-    assertThat(makeBucket("/b")).isInstanceOf(GfsMessage.Status.class);
-    withoutObjects = List.of("n3");
-    sim.node("master").crash();
-    sim.node("master").restart();
-    assertThat(makeBucket("/c")).isInstanceOf(GfsMessage.Status.class);
   }
 
   @Test
@@ -203,47 +148,8 @@ class CheckpointsTest {
   }
 
   @Test
-  void besideAnOldNodeOnlyWhatItReadsIsWritten() {
-    makeFolders(25);
-    ask(id -> new MakeFolder(CLIENT, id, "/a"));
-    assertThat(ask(id -> new Delete(CLIENT, id, "/a", false))).isInstanceOf(Done.class);
-    Refused refused = (Refused) ask(id -> new Undelete(CLIENT, id, "/a", 0, "/a"));
-    sim.runFor(Duration.ofSeconds(5));
-
-    assertThat(refused.why()).isEqualTo(Refusal.BAD_REQUEST);
-    assertThat(refused.text()).endsWith("upgrade n2");
-    assertThat(events())
-        .hasSizeLessThan(20)
-        .hasOnlyElementsOfTypes(
-            GfsEvent.FolderMade.class, GfsEvent.Deleted.class, GfsEvent.Answered.class);
-    assertThat(snapshot(OperationLog.EVENTS, Long.MAX_VALUE)).isInstanceOf(WholeCheckpoint.class);
-    assertThat(snapshot(OperationLog.PIECES, Long.MAX_VALUE)).isNull();
-    restartAndFindAll();
-  }
-
-  @Test
-  void aDeletionWaitsAWhileForTheNewsThatAllAreUpgraded() {
-    older = List.of();
-    allSeen = false;
-    ask(id -> new MakeFolder(CLIENT, id, "/a/b"));
-    assertThat(((Refused) ask(id -> new Delete(CLIENT, id, "/a/b", false))).why())
-        .isEqualTo(Refusal.NOT_YET);
-    sim.runFor(SETTINGS.master().startWait());
-    assertThat(ask(id -> new Delete(CLIENT, id, "/a/b", false))).isInstanceOf(Done.class);
-
-    allSeen = true;
-    ask(id -> new Delete(CLIENT, id, "/a", false));
-    allSeen = false;
-    sim.node("master").crash();
-    sim.node("master").restart();
-    assertThat(ask(id -> new Undelete(CLIENT, id, "/a", 0, "/a"))).isInstanceOf(Done.class);
-  }
-
-  @Test
   void theMasterAnswersDuringACheckpointAndMayCrashInIt() {
-    makeFolders(79);
-    sim.runFor(Duration.ofSeconds(5));
-    older = List.of();
+
     sim.node("master").disk().slow(Duration.ofMillis(20), Duration.ofMillis(20));
     makeFolders(25);
     assertThat(snapshot(OperationLog.PIECES, Long.MAX_VALUE)).isNotNull();
@@ -251,6 +157,8 @@ class CheckpointsTest {
     restartAndFindAll();
 
     sim.node("master").disk().heal();
+    makeFolders(79);
+    sim.runFor(Duration.ofSeconds(5));
     for (int round = 0; round < 3; round++) {
       makeFolders(20);
       sim.runFor(Duration.ofSeconds(5));
@@ -264,7 +172,7 @@ class CheckpointsTest {
 
   @Test
   void withoutItsCheckpointTheMasterDoesNotBeginWithFewerFiles() {
-    older = List.of();
+
     makeFolders(25);
     sim.runFor(Duration.ofSeconds(5));
     look(log -> log.delete(OperationLog.CHECKPOINTS, 0, Long.MAX_VALUE));

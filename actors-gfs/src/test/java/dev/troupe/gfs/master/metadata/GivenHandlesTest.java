@@ -47,7 +47,6 @@ class GivenHandlesTest {
   @CsvSource({
     "snapshot-events = 5000, true",
     "snapshot-events = 1, true",
-    "'snapshot-events = 1, upgraded = off', true",
     "delete-unknown-replicas = on, false"
   })
   void chunksOfEarlierLivesAreCollectedAndUnknownOnesOnRequest(String settings, boolean kept) {

@@ -44,25 +44,11 @@ class PackRulesTest {
   private static final Address OLDER = new Address("n1", "", 0, Bundles.CLIENT + "1");
   private static final int SIZE = 8_000;
 
-  private boolean allReadPacks = true;
   private boolean full;
-
-  private final Peers peers =
-      new Peers() {
-        @Override
-        public List<String> older() {
-          return List.of();
-        }
-
-        @Override
-        public boolean readPacks() {
-          return allReadPacks;
-        }
-      };
 
   private final GfsSettings settings = settings(1_000);
   private Turn turn = new Turn(Metadata.EMPTY.after(new GfsEvent.Upgraded(), 1), 0, 1);
-  private Packs packs = new Packs(settings, peers::readPacks);
+  private Packs packs = new Packs(settings);
 
   private static GfsSettings settings(int mostBytes) {
     return GfsSettings.of(
@@ -114,26 +100,13 @@ class PackRulesTest {
   }
 
   @Test
-  void theFirstPackWaitsUntilAllNodesReadPacks() {
-    allReadPacks = false;
-    assertThat(offersPacks()).isFalse();
-    assertThat(ask(new OpenPack(CLIENT, 1, 0))).isInstanceOf(Refused.class);
-    assertThat(ask(new OpenPack(CLIENT, 1, 3))).isInstanceOf(Refused.class);
-    assertThat(turn.changesNothing()).isTrue();
-    allReadPacks = true;
-    open();
-    allReadPacks = false; // A new master has not seen the voter that is down.
-    assertThat(offersPacks()).isTrue();
-  }
-
-  @Test
   void withoutTheSettingOrWithoutRoomOnlyCompactionGetsPacks() {
     open();
     full = true;
     assertThat(ask(new OpenPack(CLIENT, 1, 0))).isInstanceOf(Refused.class);
     assertThat(ask(new OpenPack(CLIENT, 1, 3))).isInstanceOf(Status.class);
     full = false;
-    packs = new Packs(settings(0), peers::readPacks);
+    packs = new Packs(settings(0));
     assertThat(offersPacks()).isFalse();
     assertThat(ask(new OpenPack(CLIENT, 1, 0))).isInstanceOf(Refused.class);
     assertThat(ask(new OpenPack(CLIENT, 1, 3))).isInstanceOf(Status.class);
@@ -234,7 +207,7 @@ class PackRulesTest {
 
   private KryoMessage answer(GfsMessage.MasterRequest request) {
     Turn own = new Turn(turn.state(), 0, 1);
-    new ActiveMaster(settings, peers, CLIENT, new SplittableRandom(1), new Audit(), 0)
+    new ActiveMaster(settings, Peers.NONE, CLIENT, new SplittableRandom(1), new Audit(), 0)
         .take(own, request);
     List<KryoMessage> sent = new ArrayList<>();
     own.sendAll(

@@ -50,7 +50,8 @@ final class RegistryHost {
             NodeClock.system(),
             run.network(),
             new GfsJobFiles(fenced, node.system()),
-            now -> status = now));
+            now -> status = now,
+            () -> node.versionRefusal(6, "this work on a table")));
   }
 
   RegistryStatus status() {

@@ -1,6 +1,7 @@
 package dev.troupe.app.node.formation;
 
 import dev.troupe.app.node.membership.NonVoterList;
+import dev.troupe.raft.version.ClusterVersion;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,19 +9,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 
 /** A voter's rules for which nodes without a vote may be in its cluster. */
 final class Admission {
+  static final String TOO_OLD =
+      "the cluster has left this node's release behind: upgrade the node to Troupe "
+          + ClusterVersion.name(ClusterVersion.OF_PROGRAM);
 
   /**
    * What the voter knows of its cluster.
    *
    * @param members the ActorSystems that count
    * @param voters the names of the nodes that some file or log lists as members
-   * @param older the addresses of members whose version knows no nodes without a vote
+   * @param floor the oldest program that may take part
    */
-  record Known(Set<Incarnation> members, Set<String> voters, SortedSet<String> older) {}
+  record Known(Set<Incarnation> members, Set<String> voters, int floor) {}
 
   private record Heard(JoinRequest request, long nanos, boolean admitted) {}
 
@@ -59,11 +62,8 @@ final class Admission {
       return Optional.of(
           "%s was removed: stop this node, or let it in again by `troupe members remove %s --cancel`"
               .formatted(name, name));
-    } else if (!known.older().isEmpty() && !known.members().contains(request.from())) {
-      // Such a member would take the roles for votes, and would not tell where the masters are.
-      return Optional.of(
-          "waits for the upgrade of %s, whose version knows no nodes without a vote"
-              .formatted(String.join(", ", known.older())));
+    } else if (request.program() < known.floor() && known.floor() == ClusterVersion.OF_PROGRAM) {
+      return Optional.of(TOO_OLD);
     }
     return rival(request, known).map(other -> "the node at " + other + " has the name " + name);
   }

@@ -9,6 +9,7 @@ import dev.troupe.cluster.Directory;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.RaftNotice;
+import dev.troupe.raft.version.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
@@ -117,7 +117,7 @@ public final class ClusterFormation extends AbstractBehavior<Object> {
     nonVoters = NonVoterList.of(context.getSystem());
     admission = new Admission(nonVoters);
     voterId = VoterIds.ofVoter(settings.data());
-    known = new Admission.Known(Set.of(), store.names(), new TreeSet<>());
+    known = new Admission.Known(Set.of(), store.names(), floor());
     timers.startTimerWithFixedDelay(Look.REGULAR, Duration.ZERO, INTERVAL);
   }
 
@@ -250,29 +250,27 @@ public final class ClusterFormation extends AbstractBehavior<Object> {
     return this;
   }
 
-  /** A member of an earlier version could not read it. */
   private void tellList(Sight sight) {
     NonVoterList.Entries list = nonVoters.entries();
     if (!list.all().isEmpty() && (!list.equals(toldList) || ++regularLooks % LIST_EVERY == 0)) {
       toldList = list;
-      sight.heard().keySet().stream()
-          .filter(address -> !known.older().contains(address))
-          .forEach(address -> tell(getContext().getSystem(), address, list));
+      sight.heard().keySet().forEach(address -> tell(getContext().getSystem(), address, list));
     }
   }
 
   private Admission.Known known(CurrentClusterState state, Sight sight) {
     Set<String> voters = store.names();
-    SortedSet<String> older = new TreeSet<>();
+
     for (Member member : state.getMembers()) {
       if (!member.hasRole(Directory.NO_VOTE) && !GOING.contains(member.status())) {
         MemberDirectory.name(member).ifPresent(voters::add);
-        if (!member.hasRole(Directory.CLUSTER_NODE)) {
-          older.add(member.address().toString());
-        }
       }
     }
-    return new Admission.Known(sight.cluster(), voters, older);
+    return new Admission.Known(sight.cluster(), voters, floor());
+  }
+
+  private int floor() {
+    return ClusterVersion.get(getContext().getSystem()).floor();
   }
 
   /** By selection, which Artery lets pass also to a node that it has quarantined. */

@@ -12,6 +12,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param roles the services that it plays
  * @param inCluster it is a member of some Pekko cluster
  * @param missed the addresses of the members whose heartbeats this node itself misses
+ * @param program the cluster version of its program; 0 before 0.6
  */
 @Growing
 @InternalApi
@@ -20,5 +21,6 @@ public record JoinRequest(
     String name,
     SortedSet<String> roles,
     boolean inCluster,
-    SortedSet<String> missed)
+    SortedSet<String> missed,
+    int program)
     implements KryoMessage {}

@@ -4,6 +4,7 @@ import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.formation.NonVoterFormation.View;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.net.NodeClock;
+import dev.troupe.raft.version.ClusterVersion;
 import dev.troupe.shards.StoreNode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -188,7 +189,8 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
             settings.name(),
             new TreeSet<>(settings.roles()),
             !view.cluster().isEmpty(),
-            missed());
+            missed(),
+            ClusterVersion.OF_PROGRAM);
     addresses.stream()
         .filter(address -> !address.equals(self.address()))
         .forEach(address -> ClusterFormation.tell(getContext().getSystem(), address, request));

@@ -20,6 +20,7 @@ import dev.troupe.cluster.Directory;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.users.Users;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.version.ClusterVersion;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -49,6 +50,10 @@ public final class StatusJson {
     ObjectNode ports = json.putObject("ports");
     settings.allPorts().forEach((port, number) -> ports.put(port.name(), number));
     json.set("build", BuildInfo.current().json());
+    ClusterVersion version = ClusterVersion.get(node.system());
+    json.putObject(ClusterView.VERSION)
+        .put("version", ClusterVersion.name(version.current()))
+        .put("waitsFor", version.whyBehind().orElse(null));
     json.put("ready", status.ready());
     json.put("generation", node.generation());
     json.put("votes", settings.votes());

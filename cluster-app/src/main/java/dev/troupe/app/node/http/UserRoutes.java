@@ -57,13 +57,8 @@ record UserRoutes(RunningNode node, NodeStatuses others, ClusterUsers users) {
     ClusterUsers voter = atVoter();
     JsonNode all = call.await(node.status().thenCompose(others::all)).path("nodes");
     ClusterUsers.Changed changed =
-        call.await(
-            voter.change(
-                json,
-                call.query().get("id"),
-                nodes(all),
-                new ClusterUsers.Older(notUpgraded(all), withoutIds(all)),
-                call.origin()));
+        call.await(voter.change(json, call.query().get("id"), nodes(all), call.origin()));
+
     List<String> notes = new ArrayList<>(changed.notes());
     changed.missing().forEach(why -> notes.add(why + "; it gets the change when it is back"));
     if (changed.first()) {
@@ -81,35 +76,6 @@ record UserRoutes(RunningNode node, NodeStatuses others, ClusterUsers users) {
       throw new IllegalStateException(node.settings().name() + " has no vote; ask a voter");
     }
     return users;
-  }
-
-  /** The voters that are silent, or of a release that records no withdrawals. */
-  static List<String> notUpgraded(JsonNode statuses) {
-    List<String> reasons = new ArrayList<>();
-    for (JsonNode other : statuses) {
-      if (other.path("votes").asBoolean(true) && !other.has(UsersClient.KNOWS_WITHDRAWALS)) {
-        boolean answers = other.path("reachable").asBoolean(true);
-        reasons.add(
-            other.path("name").asText() + (answers ? " is not upgraded yet" : " does not answer"));
-      }
-    }
-    return reasons;
-  }
-
-  /** A silent node counts only until the voters have once all been seen upgraded. */
-  static List<String> withoutIds(JsonNode statuses) {
-    boolean votersKnow =
-        statuses
-            .valueStream()
-            .anyMatch(
-                it ->
-                    it.path("services")
-                        .path(UsersClient.NAME)
-                        .path(UsersClient.KNOWS_IDS)
-                        .asBoolean());
-    return nodes(statuses, UsersClient.KNOWS_IDS).missing().stream()
-        .filter(why -> !votersKnow || !why.endsWith(SILENT))
-        .toList();
   }
 
   /** Sorts the nodes that {@code troupe status} lists. */

@@ -1,14 +1,12 @@
 package dev.troupe.app.node.masters;
 
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
 import dev.troupe.net.Network;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -18,19 +16,14 @@ import org.apache.pekko.annotation.InternalApi;
 /** Each participant stays on one node, whose own journal has its state. */
 @InternalApi
 public final class PinnedMasters implements Masters, Masters.Run {
-  private static final long RESTART_SECONDS = 30;
 
-  private final Directory directory;
-  private final Set<String> voters;
   private final ActorSystem<?> system;
   private final String self;
   private final Network network;
   private final Map<String, String> homes = new HashMap<>();
 
-  public PinnedMasters(
-      ActorSystem<?> system, NodeSettings settings, Network network, Directory directory) {
-    this.directory = directory;
-    this.voters = settings.members().keySet();
+  public PinnedMasters(ActorSystem<?> system, NodeSettings settings, Network network) {
+
     this.system = system;
     this.self = settings.name();
     this.network = network;
@@ -54,15 +47,6 @@ public final class PinnedMasters implements Masters, Masters.Run {
   @Override
   public Optional<String> node(String role) {
     return Optional.ofNullable(homes.get(role));
-  }
-
-  /**
-   * No other node reads a pinned master's log. So one that is not seen counts only for as long as a
-   * restart takes; it may also have been removed, or run no service.
-   */
-  @Override
-  public boolean areVotersUpgraded() {
-    return directory.nodes().keySet().containsAll(voters) || system.uptime() > RESTART_SECONDS;
   }
 
   @Override

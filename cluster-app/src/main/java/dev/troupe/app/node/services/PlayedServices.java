@@ -85,6 +85,7 @@ public final class PlayedServices implements NodeServices {
     this.member = ClusterNode.start(system, own, lane(settings), node -> masters(node, settings));
     member.expectVoters(settings.members().size());
     this.lane = openLane(settings);
+    new NodeRoster(member, settings).start();
     this.parts = new PartWatch(system);
     this.disks = new DiskReport(DiskBudget.of(system));
   }
@@ -167,7 +168,7 @@ public final class PlayedServices implements NodeServices {
     }
     return masterGroup.isPresent()
         ? dev.troupe.cluster.Masters.replicated(node, masterGroup.map(MasterGroup::member))
-        : new PinnedMasters(system, settings, node.network(), node.directory());
+        : new PinnedMasters(system, settings, node.network());
   }
 
   private static LaneSettings lane(NodeSettings settings) {

@@ -5,8 +5,6 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.RoleGroup;
 import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.node.membership.UpgradedMembers;
-import dev.troupe.app.users.UsersClient;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.typed.RaftBehavior;
 import dev.troupe.raft.typed.RaftRef;
@@ -37,8 +35,6 @@ final class UserGroup implements Extension, NodeService.Running {
   private final CompletableFuture<NodeContext> node = new CompletableFuture<>();
   private volatile Optional<RoleGroup> voting = Optional.empty();
 
-  private volatile UpgradedMembers withIds;
-
   private UserGroup(ActorSystem<?> system) {
     this.system = system;
   }
@@ -60,13 +56,6 @@ final class UserGroup implements Extension, NodeService.Running {
   private RaftRef start(NodeContext here, RaftBehavior<?> behavior) {
     try {
       RoleGroup group = new RoleGroup(system, here.settings(), here.cluster(), RoleVoters.USERS);
-      withIds =
-          new UpgradedMembers(
-              here.settings().name(),
-              here.settings().data(),
-              UsersClient.NAME,
-              UsersClient.KNOWS_IDS);
-      withIds.follow(system, group);
       voting = Optional.of(group);
       return behavior.connect(system, group.start(behavior.stateMachine(system)));
     } catch (IOException | RuntimeException e) {
@@ -90,7 +79,7 @@ final class UserGroup implements Extension, NodeService.Running {
                 "leader",
                 "this node has no vote in their group",
                 "they cannot be changed; start a majority of the voters");
-    withIds.tell(status.details());
+
     return CompletableFuture.completedFuture(
         needsNoVote(groups) ? new ServiceStatus(Optional.empty(), status.details()) : status);
   }
@@ -106,6 +95,5 @@ final class UserGroup implements Extension, NodeService.Running {
   @Override
   public void close() {
     voting.ifPresent(RoleGroup::close);
-    voting.ifPresent(started -> withIds.close());
   }
 }

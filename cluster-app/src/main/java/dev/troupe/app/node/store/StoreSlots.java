@@ -24,8 +24,7 @@ import org.apache.pekko.actor.AddressFromURIString;
 
 /**
  * Which of the store's voters have slots for clients of Redis Cluster: those that Pekko's cluster
- * takes for alive, and whose status names a slots port. A node of an older version has none, and is
- * left out of the map, as it would answer for the whole store.
+ * takes for alive, and whose status names a slots port.
  *
  * <p>Nodes learn of a change at different moments. So after each they compare their views, which
  * are in their statuses, until all that have slots tell the same.
@@ -47,9 +46,6 @@ final class StoreSlots {
 
   private final Node self;
   private final Map<String, Told> told = new HashMap<>();
-
-  /** By name, the incarnation that has no slots port. */
-  private final Map<String, Long> older = new HashMap<>();
 
   private final Set<String> askedOnce = new HashSet<>();
   private SortedMap<String, String> voters = new TreeMap<>();
@@ -87,7 +83,7 @@ final class StoreSlots {
     }
     List<Question> questions = new ArrayList<>();
     for (String name : othersAlive()) {
-      if (!isOlder(name) && !tellsOurView(name)) {
+      if (!tellsOurView(name)) {
         questions.add(new Question(name, voters.get(name), incarnation(name)));
       }
     }
@@ -112,9 +108,6 @@ final class StoreSlots {
             int port = json.path("ports").path(NodePort.SLOTS.key()).asInt();
             Node node = new Node(name, json.path("host").asText(), port);
             told.put(name, new Told(question.incarnation(), node, store.get(VIEW)));
-            older.remove(name);
-          } else if (store.has(StoreGroups.SHARDING)) { // else its store has not started
-            older.put(name, question.incarnation());
           }
         });
     divide();
@@ -145,9 +138,7 @@ final class StoreSlots {
     }
     view = started ? view(serving) : NullNode.getInstance();
     SortedMap<String, Node> nodes = new TreeMap<>(Map.of(self.name(), self));
-    voters.keySet().stream()
-        .filter(name -> !older.containsKey(name))
-        .forEach(name -> nodes.computeIfAbsent(name, this::node));
+    voters.keySet().forEach(name -> nodes.computeIfAbsent(name, this::node));
     Set<Node> failed = new HashSet<>(nodes.values());
     failed.removeIf(node -> node.equals(self) || serving.contains(node.name()));
     List<String> owners =
@@ -178,10 +169,6 @@ final class StoreSlots {
 
   private long incarnation(String name) {
     return alive.get(voters.get(name));
-  }
-
-  private boolean isOlder(String name) {
-    return older.containsKey(name) && older.get(name) == incarnation(name);
   }
 
   /** After a restart its port may be another. */

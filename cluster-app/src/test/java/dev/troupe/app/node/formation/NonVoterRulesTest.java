@@ -39,7 +39,7 @@ class NonVoterRulesTest {
   }
 
   private static JoinRequest request(Incarnation from, String name, String... missed) {
-    return new JoinRequest(from, name, set("gfs"), true, set(missed));
+    return new JoinRequest(from, name, set("gfs"), true, set(missed), 6);
   }
 
   private static JoinReply reply(Incarnation from, long term, boolean counts) {
@@ -47,8 +47,8 @@ class NonVoterRulesTest {
         from, from.address(), term, set("n1", "n2"), true, counts, Optional.empty());
   }
 
-  private static Admission.Known known(SortedSet<String> older, Incarnation... members) {
-    return new Admission.Known(Set.of(members), Set.of("n1", "n2"), older);
+  private static Admission.Known known(int floor, Incarnation... members) {
+    return new Admission.Known(Set.of(members), Set.of("n1", "n2"), floor);
   }
 
   private List<Step> run(int seconds, LongFunction<List<Step>> look) {
@@ -117,20 +117,21 @@ class NonVoterRulesTest {
   }
 
   @Test
-  void itWaitsForOlderVotersAndMayNotHaveAVotersName() {
+  void itMayNotBeTooOldAndMayNotHaveAVotersName() {
     Admission voter = new Admission(new NonVoterList(folder));
-    assertThat(voter.decide(request(W1, "w1"), known(set("n2"), N1, N2), 0).orElseThrow())
-        .contains("upgrade of n2");
-    assertThat(voter.decide(request(W2, "n2"), known(set(), N1, N2), 0).orElseThrow())
+    JoinRequest older = new JoinRequest(W1, "w1", set("gfs"), true, set(), 0);
+    assertThat(voter.decide(older, known(5, N1, N2), 0)).isEmpty();
+    assertThat(voter.decide(older, known(6, N1, N2), 0)).contains(Admission.TOO_OLD);
+    assertThat(voter.decide(request(W2, "n2"), known(6, N1, N2), 0).orElseThrow())
         .contains("name of a voter");
     assertThat(voter.admitted(0, Duration.ofSeconds(1))).isEmpty();
-    assertThat(voter.decide(request(W1, "w1"), known(set(), N1, N2), 0)).isEmpty();
+    assertThat(voter.decide(request(W1, "w1"), known(6, N1, N2), 0)).isEmpty();
   }
 
   @Test
   void aMemberKeepsItsNameUntilItFallsSilent() {
     Admission voter = new Admission(new NonVoterList(folder));
-    Admission.Known known = known(set(), N1, W2);
+    Admission.Known known = known(6, N1, W2);
     assertThat(voter.decide(request(W2, "w"), known, 0)).isEmpty();
     assertThat(voter.decide(request(W1, "w"), known, 0).orElseThrow()).contains("a-w2");
     assertThat(voter.decide(request(W2, "w"), known, 0)).isEmpty();

@@ -26,7 +26,7 @@ class NodeStoreHostTest {
   @Test
   void aNodeWithoutRevisionsDiffersFromOneWhoseStoreHasNotStarted() {
     assertThat(NodeStoreHost.read(ServiceStatus.ready().json()))
-        .contains(new StoreVersion(0, 0, Optional.empty(), false));
+        .contains(new StoreVersion(0, 0, Optional.empty(), false, false));
     assertThat(NodeStoreHost.read(MissingNode.getInstance())).isEmpty();
   }
 }

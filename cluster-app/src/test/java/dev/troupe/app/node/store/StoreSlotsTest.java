@@ -115,18 +115,6 @@ class StoreSlotsTest {
   }
 
   @Test
-  void duringAnUpgradeTheMapHasUpgradedNodesOnly() {
-    voters.keySet().forEach(this::startOld);
-    start("n3", 3);
-    assertThat(settle()).containsExactly("63 at 3");
-    assertThat(nodes.get("n3").division().nodes()).hasSize(1);
-    start("n2", 2);
-    assertThat(settle()).containsExactly("10 at 2", "21 at 3", "42 at 2", "63 at 3");
-    start("n1", 1);
-    assertThat(settle()).containsExactly("21 at 1", "42 at 2", "63 at 3");
-  }
-
-  @Test
   void aNodeHasNoMapBeforeItHasJoinedAndAskedTheOthers() {
     start("n1", 1);
     start("n2", 2);

@@ -112,6 +112,8 @@ export default async function (query, read) {
       section('Nodes',
         table(['Node', 'State', 'Services', 'Room for GFS', 'Room for Frangipani', 'Build'],
           nodes.filter(node => shown.has(node)).map(node => row(node, here))),
+        here?.clusterVersion && note(`The cluster version is ${here.clusterVersion.version}`
+          + (here.clusterVersion.waitsFor ? `, because ${here.clusterVersion.waitsFor}.` : '.')),
         nodes.length > shown.size && note(`${shown.size} of ${number(nodes.length)} nodes are shown: `
           + 'first those with a problem, then the voters.')),
       groups.length > 0 && section('Leaders', table(['Group', 'Leader', '#Term'], groups.map(it => [

@@ -1,0 +1,17 @@
+package dev.troupe.raft.version;
+
+import dev.troupe.kryo.Growing;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * How far one node has come towards a new cluster version. The version 6 is that of release 0.6.
+ *
+ * @param offered its program's version, or the cluster's while the operator holds that
+ * @param ready the least that it and the nodes that it awaits offer
+ * @param floor it works with no older program, and no older program opens its folder
+ * @param version it uses the features of this one
+ * @param fresh it began on an empty folder, and does not know the cluster's version yet
+ */
+@Growing
+@InternalApi
+public record Standing(int offered, int ready, int floor, int version, boolean fresh) {}

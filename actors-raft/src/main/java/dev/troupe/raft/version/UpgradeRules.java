@@ -1,0 +1,111 @@
+package dev.troupe.raft.version;
+
+import dev.troupe.raft.version.Roster.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/**
+ * When the cluster version rises. A voter takes each step once all nodes that it awaits have taken
+ * the one before, and any node follows a voter that has taken one of the last two:
+ *
+ * <ol>
+ *   <li>It is <em>ready</em> when all offer the new version.
+ *   <li>It raises its <em>floor</em> when all are ready, so also a node counts that only one voter
+ *       knows of.
+ *   <li>It raises the <em>version</em> when all have that floor. So no feature is used while any
+ *       node could still go back, or pass the feature on to a node that has gone back.
+ * </ol>
+ *
+ * <p>A majority of founders with empty folders takes all steps at once.
+ */
+final class UpgradeRules {
+  /** The version of this program. */
+  static final int PROGRAM = 6;
+
+  /** The oldest that may run beside it, and that of a folder which names none. */
+  static final int OLDEST = 5;
+
+  /**
+   * What a node knows of the others, by their addresses.
+   *
+   * @param older those that were last seen with an older program
+   * @param settled whether the node has had the time to learn who belongs to its cluster
+   */
+  record View(Roster roster, Map<String, Standing> heard, Set<String> older, boolean settled) {
+    List<Standing> ofVoters() {
+      return roster.voters().keySet().stream().map(heard::get).filter(Objects::nonNull).toList();
+    }
+
+    /** A voter that is not awaited counts too, while it is seen to run. */
+    Stream<String> counted() {
+      return roster.all().keySet().stream()
+          .filter(
+              node ->
+                  roster.awaited().containsKey(node)
+                      || heard.containsKey(node)
+                      || older.contains(node));
+    }
+
+    int least(int own, ToIntFunction<Standing> step) {
+      return counted()
+          .mapToInt(node -> heard.containsKey(node) ? step.applyAsInt(heard.get(node)) : OLDEST)
+          .reduce(own, Math::min);
+    }
+
+    int greatest(int own, ToIntFunction<Standing> step) {
+      return ofVoters().stream().mapToInt(step).reduce(own, Math::max);
+    }
+  }
+
+  private UpgradeRules() {}
+
+  /** The floor and the version must be on disk before anybody is told of them. */
+  static Standing next(Standing own, View view) {
+    boolean fresh =
+        own.fresh() && view.older().isEmpty() && view.ofVoters().stream().allMatch(Standing::fresh);
+    if (fresh && isFounding(view)) {
+      int first =
+          view.ofVoters().stream().mapToInt(Standing::offered).reduce(own.offered(), Math::min);
+      return new Standing(own.offered(), first, first, first, false);
+    }
+    int floor = Math.min(PROGRAM, view.greatest(own.floor(), Standing::floor));
+    int version = Math.min(PROGRAM, view.greatest(own.version(), Standing::version));
+    int ready = view.settled() ? own.offered() : OLDEST;
+    if (view.roster().role() != Role.FOLLOWER) {
+      boolean decides = view.settled() && !fresh;
+      ready = decides ? view.least(ready, Standing::offered) : OLDEST;
+      floor = decides ? Math.max(floor, view.least(ready, Standing::ready)) : floor;
+      version = decides ? Math.max(version, view.least(floor, Standing::floor)) : version;
+    }
+    return new Standing(own.offered(), ready, floor, version, fresh);
+  }
+
+  private static boolean isFounding(View view) {
+    return view.roster().role() == Role.FOUNDER
+        && 2 * (view.ofVoters().size() + 1) > view.roster().voters().size() + 1;
+  }
+
+  /** Names the other nodes for which the version waits, and why. */
+  static List<String> obstacles(View view) {
+    Map<String, String> nodes = view.roster().all();
+    return (view.roster().role() == Role.FOLLOWER
+            ? view.roster().voters().keySet().stream()
+            : view.counted())
+        .filter(
+            node -> !view.heard().containsKey(node) || view.heard().get(node).offered() < PROGRAM)
+        .map(node -> nodes.get(node) + obstacle(node, view))
+        .sorted()
+        .toList();
+  }
+
+  private static String obstacle(String node, View view) {
+    if (view.heard().containsKey(node)) {
+      return " holds it";
+    }
+    return view.older().contains(node) ? " runs an older Troupe" : " has not told its version";
+  }
+}

@@ -1,0 +1,148 @@
+package dev.troupe.raft.version;
+
+import static dev.troupe.raft.version.UpgradeRules.PROGRAM;
+
+import dev.troupe.raft.version.ProgramProbe.Program;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * Asks the other nodes how they stand, and tells them of this one. It sends nothing once all are
+ * known to have this program's version.
+ */
+final class VersionExchange extends AbstractBehavior<Object> {
+  /** Under which the nodes find each other's, below {@code /system}. */
+  static final String NAME = "cluster-version";
+
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  enum Look {
+    AT_UNKNOWN,
+    /** Any node may have come back with another program. */
+    AT_ALL
+  }
+
+  private record Probed(String node, Program program) {}
+
+  private final ClusterVersion version;
+  private final ProgramProbe probe;
+  private final Map<String, Standing> heard = new HashMap<>();
+  private final Map<String, Program> older = new HashMap<>();
+  private final Set<String> probing = new HashSet<>();
+  private Roster roster = Roster.NONE;
+  private Standing told;
+
+  private VersionExchange(
+      ActorContext<Object> context, ClusterVersion version, ProgramProbe probe) {
+    super(context);
+    this.version = version;
+    this.probe = probe;
+    this.told = version.standing();
+  }
+
+  static Behavior<Object> create(ClusterVersion version, ProgramProbe probe) {
+    return Behaviors.withTimers(
+        timers -> {
+          timers.startTimerWithFixedDelay(Look.AT_UNKNOWN, INTERVAL);
+          return Behaviors.setup(context -> new VersionExchange(context, version, probe));
+        });
+  }
+
+  @Override
+  public Receive<Object> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Look.class, this::onLook)
+        .onMessage(Probed.class, this::onProbed)
+        .onMessage(VersionReport.class, this::onReport)
+        .build();
+  }
+
+  private Behavior<Object> onLook(Look look) {
+    roster = version.roster();
+    Set<String> nodes = roster.all().keySet();
+    heard.keySet().retainAll(nodes);
+    older.keySet().retainAll(nodes);
+    decide();
+    boolean follows = roster.role() == Roster.Role.FOLLOWER;
+    if (told.version() < PROGRAM) {
+      (follows ? roster.voters().keySet() : nodes).forEach(this::probe);
+    } else if (!follows) {
+      roster.awaited().keySet().stream()
+          .filter(node -> look == Look.AT_ALL || !hasRisen(heard.get(node)))
+          .forEach(this::probe);
+    }
+    return this;
+  }
+
+  private static boolean hasRisen(Standing other) {
+    return other != null && other.version() >= PROGRAM;
+  }
+
+  private void probe(String node) {
+    if (probing.add(node)) {
+      getContext().pipeToSelf(probe.of(node), (program, never) -> new Probed(node, program));
+    }
+  }
+
+  private Behavior<Object> onProbed(Probed probed) {
+    String node = probed.node();
+    probing.remove(node);
+    Program before = older.remove(node);
+    if (probed.program() == Program.WITH_VERSION) {
+      send(node, true);
+      return this;
+    }
+    heard.remove(node);
+    String name = roster.all().get(node);
+    if (probed.program() != Program.UNKNOWN && name != null) {
+      older.put(node, probed.program());
+      if (told.floor() == PROGRAM) {
+        version.refuse(name, node, before == null);
+      } else if (probed.program() == Program.TOO_OLD && before == Program.TOO_OLD) {
+        // Twice, because a node of 0.5 looks older for a moment while it starts.
+        version.end(
+            name
+                + " runs a Troupe before 0.5, which cannot share a cluster with this one. Stop all"
+                + " nodes before you upgrade, or upgrade them to 0.5 first");
+      }
+    }
+    decide();
+    return this;
+  }
+
+  private Behavior<Object> onReport(VersionReport report) {
+    if (roster.all().containsKey(report.from())) {
+      heard.put(report.from(), report.standing());
+      older.remove(report.from());
+      decide();
+    }
+    if (report.asks()) {
+      send(report.from(), false);
+    }
+    return this;
+  }
+
+  private void decide() {
+    version.decide(roster, heard, older.keySet());
+    if (!version.standing().equals(told)) {
+      told = version.standing();
+      heard.keySet().forEach(node -> send(node, false));
+    }
+  }
+
+  private void send(String node, boolean asks) {
+    var system = getContext().getSystem();
+    ActorRefResolver.get(system)
+        .resolveActorRef(node + "/system/" + NAME)
+        .tell(new VersionReport(system.address().toString(), told, asks));
+  }
+}

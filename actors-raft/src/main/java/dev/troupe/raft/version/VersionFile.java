@@ -1,0 +1,73 @@
+package dev.troupe.raft.version;
+
+import static dev.troupe.raft.version.UpgradeRules.OLDEST;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.journal.JournalException;
+import dev.troupe.journal.TextFile;
+import dev.troupe.journal.TroupeJournal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Keeps a node's floor and version across restarts. The floor is also the format of the node's
+ * journal, which an older program refuses to open.
+ */
+final class VersionFile {
+  private static final String JOURNAL = "troupe.journal.dir";
+
+  private final ActorSystem<?> system;
+  private final boolean hasJournal;
+  private final Path file;
+  private int journalFormat = OLDEST;
+
+  VersionFile(ActorSystem<?> system) {
+    Config config = system.settings().config();
+    this.system = system;
+    this.hasJournal = !config.getString(JOURNAL).isBlank();
+    this.file = path(config);
+  }
+
+  private static Path path(Config config) {
+    String key = config.getString(JOURNAL).isBlank() ? "troupe.raft.snapshot-dir" : JOURNAL;
+    return Path.of(config.getString(key), "cluster-version");
+  }
+
+  static int floor(Config config) {
+    Config kept = ConfigFactory.parseFile(path(config).toFile());
+    return kept.isEmpty() ? OLDEST : kept.getInt("floor");
+  }
+
+  Standing read(int offered) {
+    if (!Files.exists(file)) {
+      return new Standing(offered, OLDEST, OLDEST, OLDEST, hasJournal && isJournalNew());
+    }
+    Config kept = ConfigFactory.parseFile(file.toFile());
+    return new Standing(offered, OLDEST, kept.getInt("floor"), kept.getInt("version"), false);
+  }
+
+  private boolean isJournalNew() {
+    try {
+      return TroupeJournal.ifUsed(system).map(TroupeJournal::isNew).orElse(true);
+    } catch (JournalException toldByItsUsers) {
+      return false;
+    }
+  }
+
+  /** Writes what has changed. A journal that is made later gets its format at a later call. */
+  void update(Standing before, Standing now) throws IOException {
+    if (hasJournal && journalFormat < now.floor()) {
+      var journal = TroupeJournal.ifUsed(system);
+      if (journal.isPresent()) {
+        journal.get().raiseFormat(now.floor());
+        journalFormat = now.floor();
+      }
+    }
+    if (now.floor() != before.floor() || now.version() != before.version()) {
+      TextFile.replace(file, "floor = " + now.floor() + "\nversion = " + now.version() + "\n");
+    }
+  }
+}

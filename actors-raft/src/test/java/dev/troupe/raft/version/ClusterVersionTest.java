@@ -1,0 +1,133 @@
+package dev.troupe.raft.version;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.journal.TroupeJournal;
+import dev.troupe.raft.version.Roster.Role;
+import dev.troupe.testing.Await;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Real ActorSystems. An older program is played by a system that has only that program's actors.
+ */
+class ClusterVersionTest {
+  private final List<ActorSystem<?>> systems = new ArrayList<>();
+
+  @TempDir Path folder;
+
+  @AfterEach
+  void stopAll() {
+    systems.forEach(ClusterVersionTest::stop);
+  }
+
+  private static void stop(ActorSystem<?> system) {
+    system.terminate();
+    system.getWhenTerminated().toCompletableFuture().join();
+  }
+
+  private ActorSystem<?> start(String name, String settings, String... actors) {
+    String all =
+        """
+        pekko.actor.provider = remote
+        pekko.remote.warn-about-direct-use = off
+        pekko.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }
+        troupe.journal.dir = "%s"
+        %s
+        """
+            .formatted(folder.resolve(name), settings);
+    ActorSystem<?> system =
+        ActorSystem.create(
+            Behaviors.empty(), "app", ConfigFactory.load(ConfigFactory.parseString(all)));
+    systems.add(system);
+    List.of(actors).forEach(it -> system.systemActorOf(Behaviors.ignore(), it, Props.empty()));
+    return system;
+  }
+
+  private static ClusterVersion beside(ActorSystem<?> self, ActorSystem<?> other) {
+    Map<String, String> voters = Map.of("other", other.address().toString());
+    ClusterVersion version = ClusterVersion.get(self);
+    version.include(() -> Roster.of("self", Role.FOUNDER, voters, voters));
+    return version;
+  }
+
+  @Test
+  void aHoldKeepsTheVersionUntilItIsReleasedAndARestartKeepsTheRise() {
+    ActorSystem<?> n1 = start("n1", "");
+    ActorSystem<?> held = start("n2", "troupe.hold-cluster-version = on");
+    List.of(n1, held).forEach(TroupeJournal::get);
+    beside(held, n1);
+    ClusterVersion first = beside(n1, held);
+    Await.until(first::isKnown);
+    assertThat(first.refusal(6, "a timer"))
+        .contains("a timer needs the cluster version 0.6, but that is still 0.5: other holds it");
+
+    List.of(n1, held).forEach(ClusterVersionTest::stop);
+    ActorSystem<?> again = start("n1", "");
+    ActorSystem<?> released = start("n2", "");
+    beside(released, again);
+    ClusterVersion second = beside(again, released);
+    Await.until(() -> second.current() == 6);
+
+    stop(again);
+    assertThat(ClusterVersion.get(start("n1", "")).current()).isEqualTo(6);
+  }
+
+  @Test
+  void afterTheRiseOnlyThisProgramGetsMessages() {
+    ActorSystem<?> risen = start("n1", "");
+    ClusterVersion version = ClusterVersion.get(risen);
+    version.include(() -> new Roster(Role.FOUNDER, Map.of(), Map.of()));
+    ActorSystem<?> older = start("n2", "");
+    ActorSystem<?> newer = start("n3", "");
+    var unused = ClusterVersion.get(newer);
+
+    assertThat(heardAt(older, risen)).containsExactly("plain");
+    assertThat(heardAt(newer, risen)).containsExactly("fenced", "plain");
+  }
+
+  private static Queue<String> heardAt(ActorSystem<?> receiver, ActorSystem<?> sender) {
+    Queue<String> heard = new ConcurrentLinkedQueue<>();
+    receiver.systemActorOf(
+        Behaviors.<String>receiveMessage(
+            text -> {
+              heard.add(text);
+              return Behaviors.same();
+            }),
+        "member",
+        Props.empty());
+    String address = receiver.address().toString();
+    ActorRefResolver resolver = ActorRefResolver.get(sender);
+    resolver
+        .resolveActorRef(ClusterVersion.get(sender).systemActorsAt(address) + "member")
+        .tell("fenced");
+    resolver.resolveActorRef(address + "/system/member").tell("plain");
+    Await.until(() -> heard.contains("plain"));
+    return heard;
+  }
+
+  @Test
+  void aNodeWaitsForTheLastReleaseAndEndsBesideAnEarlierOne() {
+    ClusterVersion waits =
+        beside(start("n1", ""), start("n2", "", "raft-heartbeats", "shared-raft-beat"));
+    ClusterVersion ends = beside(start("n3", ""), start("n4", "", "raft-heartbeats"));
+
+    Await.until(() -> ends.whyEnded().isPresent() && waits.isKnown());
+
+    assertThat(ends.whyEnded().orElseThrow()).contains("Stop all nodes", "to 0.5 first");
+    assertThat(waits.whyEnded()).isEmpty();
+    assertThat(waits.whyBehind()).contains("other runs an older Troupe");
+  }
+}

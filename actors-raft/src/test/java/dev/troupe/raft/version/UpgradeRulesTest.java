@@ -1,0 +1,182 @@
+package dev.troupe.raft.version;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.raft.version.Roster.Role;
+import dev.troupe.raft.version.UpgradeRules.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class UpgradeRulesTest {
+  private static final Standing FRESH = new Standing(6, 5, 5, 5, true);
+  private static final Standing UPGRADED = new Standing(6, 5, 5, 5, false);
+  private static final Standing HOLDS = new Standing(5, 5, 5, 5, false);
+  private static final Standing RISEN = new Standing(6, 6, 6, 6, false);
+
+  private static Map<String, String> nodes(String... names) {
+    return Stream.of(names).collect(Collectors.toMap(Function.identity(), Function.identity()));
+  }
+
+  private static View view(Role role, Map<String, Standing> heard, String... older) {
+    Roster roster = new Roster(role, nodes("n2", "n3"), nodes("n2", "n3", "w1"));
+    return new View(roster, heard, Set.of(older), true);
+  }
+
+  @Test
+  void aMajorityOfEmptyFoundersBeginsWithTheProgramsVersion() {
+    assertThat(UpgradeRules.next(FRESH, view(Role.FOUNDER, Map.of("n2", FRESH)))).isEqualTo(RISEN);
+    assertThat(UpgradeRules.next(FRESH, view(Role.FOUNDER, Map.of("w1", FRESH)))).isEqualTo(FRESH);
+    assertThat(UpgradeRules.next(FRESH, view(Role.VOTER, Map.of("n2", FRESH)))).isEqualTo(FRESH);
+  }
+
+  @Test
+  void anEmptyFolderBesideOlderDataOrProgramsFoundsNothing() {
+    assertThat(UpgradeRules.next(FRESH, view(Role.FOUNDER, Map.of("n2", FRESH), "n3")))
+        .isEqualTo(UPGRADED);
+    assertThat(UpgradeRules.next(FRESH, view(Role.FOUNDER, Map.of("n2", FRESH, "n3", UPGRADED))))
+        .isEqualTo(UPGRADED);
+  }
+
+  @Test
+  void aFounderMayHoldTheVersion() {
+    Standing holds = new Standing(5, 5, 5, 5, true);
+    assertThat(UpgradeRules.next(FRESH, view(Role.FOUNDER, Map.of("n2", holds))))
+        .isEqualTo(UPGRADED);
+  }
+
+  @Test
+  void onlyAVotersWordIsTaken() {
+    assertThat(UpgradeRules.next(UPGRADED, view(Role.VOTER, Map.of("w1", RISEN))).floor())
+        .isEqualTo(5);
+    assertThat(UpgradeRules.next(FRESH, view(Role.FOLLOWER, Map.of("n2", RISEN)))).isEqualTo(RISEN);
+  }
+
+  @Test
+  void aVoterThatIsSeenCountsThoughItIsNotAwaited() {
+    Roster roster = new Roster(Role.VOTER, nodes("n2"), Map.of());
+    assertThat(UpgradeRules.next(UPGRADED, new View(roster, Map.of(), Set.of("n2"), true)))
+        .isEqualTo(UPGRADED);
+    assertThat(UpgradeRules.next(UPGRADED, new View(roster, Map.of("n2", HOLDS), Set.of(), true)))
+        .isEqualTo(UPGRADED);
+    assertThat(UpgradeRules.next(UPGRADED, new View(roster, Map.of(), Set.of(), true)))
+        .isEqualTo(RISEN);
+  }
+
+  @Test
+  void eachObstacleIsNamed() {
+    assertThat(UpgradeRules.obstacles(view(Role.VOTER, Map.of("n2", HOLDS), "n3")))
+        .containsExactly("n2 holds it", "n3 runs an older Troupe", "w1 has not told its version");
+  }
+
+  @Test
+  void noFeatureIsUsedWhileANodeCanGoBackAndAllRiseInTheEnd() {
+    int risenEarly = 0;
+    for (int seed = 0; seed < 200; seed++) {
+      World world = new World(seed);
+      for (int step = 0; step < 1_000; step++) {
+        world.step();
+      }
+      risenEarly += world.all.stream().anyMatch(node -> node.standing.version() == 6) ? 1 : 0;
+      world.all.forEach(node -> node.start(6));
+      for (int step = 0; step < 1_000; step++) {
+        world.exchange();
+      }
+      assertThat(world.all).as("seed " + seed).allMatch(node -> node.standing.version() == 6);
+    }
+    assertThat(risenEarly).as("runs in which it rose amid the restarts").isGreaterThan(20);
+  }
+
+  private static final class Node {
+    final String name;
+    final Roster roster;
+    final Map<String, Standing> heard = new TreeMap<>();
+    Standing standing = HOLDS;
+    boolean isOld = true;
+    boolean hasOffered;
+
+    Node(String name, Role role, String... awaited) {
+      this.name = name;
+      this.roster = Roster.of(name, role, nodes("n1", "n2", "n3"), nodes(awaited));
+    }
+
+    void start(int offered) {
+      isOld = false;
+      hasOffered |= offered == 6;
+      heard.clear();
+      standing = new Standing(offered, 5, standing.floor(), standing.version(), false);
+    }
+
+    /** The old program does not open a folder whose floor has risen. */
+    void goBack() {
+      isOld = standing.floor() == 5;
+    }
+  }
+
+  private record Letter(String from, Node to, Standing standing) {}
+
+  /** Letters are late, lost and out of order. Only n1 knows of w1. */
+  private static final class World {
+    final List<Node> all =
+        List.of(
+            new Node("n1", Role.FOUNDER, "n2", "n3", "w1"),
+            new Node("n2", Role.FOUNDER, "n1", "n3"),
+            new Node("n3", Role.VOTER, "n1", "n2"),
+            new Node("w1", Role.FOLLOWER));
+    final List<Letter> letters = new ArrayList<>();
+    final int seed;
+    final Random random;
+
+    World(int seed) {
+      this.seed = seed;
+      this.random = new Random(seed);
+    }
+
+    Node any() {
+      return all.get(random.nextInt(all.size()));
+    }
+
+    void step() {
+      switch (random.nextInt(100)) {
+        case 0 -> any().goBack();
+        case 1 -> any().start(5);
+        case 2, 3, 4 -> any().start(6);
+        default -> exchange();
+      }
+    }
+
+    void exchange() {
+      Node from = any();
+      if (!from.isOld) {
+        letters.add(new Letter(from.name, any(), from.standing));
+      }
+      if (letters.size() > 5) {
+        Letter letter = letters.remove(random.nextInt(letters.size()));
+        Node to = letter.to();
+        if (!to.isOld && random.nextInt(10) > 0) {
+          to.heard.put(letter.from(), letter.standing());
+          to.standing =
+              UpgradeRules.next(to.standing, new View(to.roster, to.heard, Set.of(), true));
+          judge(to.standing);
+        }
+      }
+    }
+
+    void judge(Standing now) {
+      if (now.floor() == 6 && !all.stream().allMatch(node -> node.hasOffered)) {
+        throw new AssertionError("seed " + seed + ": a floor rose past a node that never agreed");
+      }
+      boolean votersStay = all.stream().limit(3).allMatch(node -> node.standing.floor() == 6);
+      if (now.version() == 6 && !votersStay) {
+        throw new AssertionError("seed " + seed + ": the version rose while a voter can go back");
+      }
+    }
+  }
+}
