@@ -27,9 +27,9 @@ final class EverydayCommand extends ReportingCommand {
   @Option(
       names = "--beside",
       paramLabel = "COMMIT",
-      defaultValue = "08f2418d",
+      defaultValue = "0.3",
       description =
-          "A commit, which is built once, or the folder of a checkout (default: ${DEFAULT-VALUE}).")
+          "A release or commit, which is built once, or the folder of a checkout (default: ${DEFAULT-VALUE}).")
   private String beside;
 
   @Option(

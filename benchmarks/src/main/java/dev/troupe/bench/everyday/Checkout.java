@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** A checkout of Troupe, by its name in tables and its script. */
@@ -15,8 +16,8 @@ public record Checkout(String name, Path launcher) {
   private static final String SCRIPT = "troupe";
 
   /**
-   * Finds another checkout, or makes one of a commit of this one. Its script builds it when it
-   * first runs.
+   * Finds another checkout, or makes one of a release or commit of this one. Its script builds it
+   * when it first runs.
    *
    * @param kept the folder in which checkouts stay for the next run
    */
@@ -25,13 +26,13 @@ public record Checkout(String name, Path launcher) {
     if (Files.isRegularFile(given)) {
       return new Checkout(commitOrFolder, given);
     }
+    String named = commitOrFolder;
+    if (named.matches("\\d+\\.\\d+")) {
+      Path table = launcher.resolveSibling("scripts/release-commit");
+      named = Program.run(List.of(table.toString(), named), LIMIT).out().strip();
+    }
     String commit =
-        git(
-            launcher.getParent(),
-            "rev-parse",
-            "--verify",
-            "--end-of-options",
-            commitOrFolder + "^{commit}");
+        git(launcher.getParent(), "rev-parse", "--verify", "--end-of-options", named + "^{commit}");
     Path folder = kept.resolve(commit);
     if (!Files.exists(folder)) {
       Path draft = kept.resolve(commit + ".part");
