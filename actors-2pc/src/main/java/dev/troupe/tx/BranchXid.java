@@ -16,7 +16,7 @@ import javax.transaction.xa.Xid;
  */
 record BranchXid(long mark, TxId id, String site) implements Xid {
 
-  /** The form of release fd3f04f6, whose global id is the transaction alone. */
+  /** The form of release 0.2, whose global id is the transaction alone. */
   static final long UNMARKED = 0;
 
   private static final int UNMARKED_FORMAT = 0x54727832;

@@ -47,8 +47,8 @@ sealed interface TxEvent extends KryoMessage {
   record Heuristics(TxId id, List<HeuristicOutcome> outcomes) implements KryoMessage {
 
     /**
-     * In the end of a transaction that never was. A group's member of release fd3f04f6 can replay
-     * that, and would fail on an event of a new class.
+     * In the end of a transaction that never was. A group's member of release 0.2 can replay that,
+     * and would fail on an event of a new class.
      */
     TxEvent asEvent() {
       return new Forgotten(new TxId(0, 0, 0), this);

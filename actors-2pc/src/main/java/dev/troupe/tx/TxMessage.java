@@ -75,8 +75,8 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
   /**
    * Answered with a {@link Ticket}.
    *
-   * @param identify asks for the {@link Identity} instead. A coordinator of release fd3f04f6 skips
-   *     that and answers with a ticket, which tells it from one that is away.
+   * @param identify asks for the {@link Identity} instead. A coordinator of release 0.2 skips that
+   *     and answers with a ticket, which tells it from one that is away.
    */
   @Growing
   record GetTimestamp(Caller caller, boolean identify) implements Request {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Bytes that release fd3f04f6 has written. */
+/** Bytes that release 0.2 has written. */
 class OldCoordinatorJournalTest {
   private static final TxId FIRST = new TxId(1, 1, 1);
   private static final TxId SECOND = new TxId(2, 2, 1);

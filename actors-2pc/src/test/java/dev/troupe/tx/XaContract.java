@@ -448,7 +448,7 @@ abstract class XaContract {
     }
   }
 
-  /** As release fd3f04f6 did. The connection stays open, as closing it would roll back in H2. */
+  /** As release 0.2 did. The connection stays open, as closing it would roll back in H2. */
   private void prepareUnmarked(TxId id) throws SQLException, XAException {
     XAConnection connection = source().getXAConnection();
     Connection statements = connection.getConnection();

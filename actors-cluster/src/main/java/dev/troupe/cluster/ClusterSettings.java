@@ -128,7 +128,9 @@ public record ClusterSettings(
         .withLateMember(system);
   }
 
-  /** A founder's folder of 08f2418d has its groups already, so its voters are no mere proposal. */
+  /**
+   * A founder's folder of release 0.3 has its groups already, so its voters are no mere proposal.
+   */
   private static Optional<KnownVoters> decided(Optional<NodeIdentity> kept, boolean joins) {
     Optional<KnownVoters> ofRelease =
         kept.filter(it -> !joins && it.voters().containsKey(it.name()))

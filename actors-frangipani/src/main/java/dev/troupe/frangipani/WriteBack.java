@@ -209,8 +209,8 @@ final class WriteBack {
 
   /**
    * The record counts at once. Its data go in place before a sync ends, since a recoverer of
-   * fd3f04f6 reads no data. That one repeats a cut until the inode is in place, so an inode with a
-   * cut and data must follow. Otherwise a sync waits neither for cuts nor for metadata.
+   * release 0.2 reads no data. That one repeats a cut until the inode is in place, so an inode with
+   * a cut and data must follow. Otherwise a sync waits neither for cuts nor for metadata.
    */
   private void writeFew(Cache.Dirty dirty, boolean all) {
     List<Cut> earlier = deferred.takeBefore(dirty.metadata());

@@ -102,7 +102,7 @@ public sealed interface GfsEvent extends KryoMessage {
   record Answered(String node, String actor, long id, GfsMessage.Answer answer)
       implements GfsEvent {}
 
-  /** No node of fd3f04f6 is left. Those cannot read this event, nor the ones below. */
+  /** No node of release 0.2 is left. Those cannot read this event, nor the ones below. */
   @InternalApi
   record Upgraded() implements GfsEvent {}
 
@@ -175,13 +175,13 @@ public sealed interface GfsEvent extends KryoMessage {
   @InternalApi
   record Appended(long draftId, long length) implements Sharing {}
 
-  /** An empty draft shares all chunks of these plain files. 08f2418d cannot read this event. */
+  /** An empty draft shares all chunks of these plain files. Release 0.3 cannot read this event. */
   @InternalApi
   record Adopted(long draftId, List<Long> fileIds) implements Sharing {}
 
   /**
-   * A file or folder has an object's metadata, or with null none. 08f2418d cannot read this event,
-   * so the root gets some as the sign that no such voter is left.
+   * A file or folder has an object's metadata, or with null none. Release 0.3 cannot read this
+   * event, so the root gets some as the sign that no such voter is left.
    */
   @InternalApi
   record MetadataSet(String path, byte[] metadata) implements GfsEvent {}
@@ -195,7 +195,7 @@ public sealed interface GfsEvent extends KryoMessage {
   record AttributesSet(String path, FileAttributes attributes, long modifiedMillis)
       implements GfsEvent {}
 
-  /** Small files share the chunk of a pack. 60466c04 cannot read these events. */
+  /** Small files share the chunk of a pack. Release 0.4 cannot read these events. */
   @InternalApi
   sealed interface PackEvent extends GfsEvent {}
 
@@ -224,7 +224,7 @@ public sealed interface GfsEvent extends KryoMessage {
   @InternalApi
   record Unpacked(long fileId, long draftId) implements PackEvent {}
 
-  /** Folders have quotas. c132f717 cannot read these events. */
+  /** Folders have quotas. Release 0.5 cannot read these events. */
   @InternalApi
   sealed interface QuotaEvent extends GfsEvent {}
 

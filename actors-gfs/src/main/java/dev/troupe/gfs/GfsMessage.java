@@ -49,7 +49,7 @@ public sealed interface GfsMessage extends KryoMessage {
     long id();
   }
 
-  /** One that the master refuses while nodes of fd3f04f6 are left. */
+  /** One that the master refuses while nodes of release 0.2 are left. */
   @InternalApi
   non-sealed interface NewRequest extends MasterRequest {}
 
@@ -131,7 +131,7 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param version that the master has named; a replica of a lower one refuses
    * @param most bytes at most; no more than {@link GfsLimits#PIECE}. 0 to learn the length alone
-   * @param verifies whether the reader takes {@link BytesToVerify}, which fd3f04f6 does not know
+   * @param verifies whether the reader takes {@link BytesToVerify}, which release 0.2 does not know
    * @param opensFiles whether it is on the chunkserver's machine, and takes {@link ReplicaFile}
    */
   @Growing
@@ -714,7 +714,7 @@ public sealed interface GfsMessage extends KryoMessage {
 
   /**
    * Answer: {@link Done}; or {@link Refusal#NOT_EMPTY} if the target is not as expected. No master
-   * of 60466c04 can read it.
+   * of release 0.4 can read it.
    */
   @InternalApi
   record Merge(Address replyTo, long id, FolderMerge merge) implements NewRequest {}
@@ -728,7 +728,7 @@ public sealed interface GfsMessage extends KryoMessage {
   /**
    * Answer: {@link Done}. Without {@code recursive} a folder must be empty.
    *
-   * @param forGood whether it cannot be undeleted, as with any master of fd3f04f6
+   * @param forGood whether it cannot be undeleted, as with any master of release 0.2
    */
   @Growing
   record Delete(Address replyTo, long id, String path, boolean recursive, boolean forGood)

@@ -108,7 +108,7 @@ class GfsWireTest {
   }
 
   @Test
-  void anOrderToCopyFromAMasterOf08f2418dIsForAnyLife() {
+  void anOrderToCopyFromAMasterOfRelease03IsForAnyLife() {
     String bytes = "d602141d000000096eb1686f73f4026766f302040608096eb1686f73f4026766f30a0c0e";
     Address node = new Address("n1", "host", 1, "gfs");
 

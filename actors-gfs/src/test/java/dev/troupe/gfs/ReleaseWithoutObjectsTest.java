@@ -27,7 +27,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
-/** Masters and clients of 08f2418d, which know no objects, beside these. */
+/** Masters and clients of release 0.3, which know no objects, beside these. */
 class ReleaseWithoutObjectsTest {
   @Growing
   record Stat(Address replyTo, long id, String path, boolean wantsPlaces) {}

@@ -25,7 +25,7 @@ public sealed interface MapReduceEvent extends KryoMessage {
    * A job is to be run.
    *
    * @param splits one for each map task (§3.1, step 1), unless they are packed
-   * @param format of its coordinator's journal and orders; 0 for that of fd3f04f6
+   * @param format of its coordinator's journal and orders; 0 for that of release 0.2
    * @param packed the splits, if the job has the current format; else null
    * @param fingerprint a hash of the job as it was submitted; 0 if that is not known
    */
@@ -46,7 +46,7 @@ public sealed interface MapReduceEvent extends KryoMessage {
       this(job, spec, splits, millis, format, packed, JobFingerprint.UNKNOWN);
     }
 
-    /** In the format of fd3f04f6. */
+    /** In the format of release 0.2. */
     public JobAccepted(String job, JobSpec spec, List<Split> splits, long millis) {
       this(job, spec, splits, millis, 0, null);
     }
@@ -71,7 +71,7 @@ public sealed interface MapReduceEvent extends KryoMessage {
       this(job, coordinator, null);
     }
 
-    /** For 60466c04, which would stop at an event of another type, the chain still waits. */
+    /** For release 0.4, which would stop at an event of another type, the chain still waits. */
     @InternalApi
     public static JobStarted of(String chain, RegisteredChain.Driver driver) {
       return new JobStarted(chain, RegisteredJob.WAITS, driver);

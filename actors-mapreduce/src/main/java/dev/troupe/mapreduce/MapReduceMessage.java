@@ -70,7 +70,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
   /** Ends a job without a result, if it has not ended already. Answer: {@link Job}. */
   record KillJob(Address replyTo, long id, String job) implements ClientRequest {}
 
-  /** Answer: {@link JobTimeline}. A registry of fd3f04f6 cannot read it, and stays silent. */
+  /** Answer: {@link JobTimeline}. A registry of release 0.2 cannot read it, and stays silent. */
   record AskTimeline(Address replyTo, long id, String job) implements ClientRequest {}
 
   /**
@@ -122,10 +122,10 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param rack where its machine stands
    * @param slots how many attempts it runs at once; 0 while its disk has no room
    * @param attempts all that run, or that no coordinator has settled yet, of jobs in the format of
-   *     fd3f04f6
-   * @param format the newest that it knows: {@link JobFormat#TABLES}, or 0 from fd3f04f6
+   *     release 0.2
+   * @param format the newest that it knows: {@link JobFormat#TABLES}, or 0 from release 0.2
    * @param current the same of jobs in the current format. They stand apart, where a coordinator of
-   *     fd3f04f6 does not see them
+   *     release 0.2 does not see them
    * @param busy how many slots are taken, also by attempts that are being stopped
    * @param declined orders since its last report for which it had no room
    * @param full why its disk has room for no job; else empty
@@ -159,7 +159,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
       noSandbox = noSandbox == null ? "it needs a newer version of Troupe" : noSandbox;
     }
 
-    /** As c132f717 sends it. */
+    /** As release 0.5 sends it. */
     public WorkerReport(
         Address worker,
         long life,
@@ -180,7 +180,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
           evicted, cold, noSandbox, List.of());
     }
 
-    /** As 60466c04 sends it. */
+    /** As release 0.4 sends it. */
     public WorkerReport(
         Address worker,
         long life,
@@ -199,7 +199,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
           evicted, false, null);
     }
 
-    /** As 08f2418d sends it. */
+    /** As release 0.3 sends it. */
     public WorkerReport(
         Address worker,
         long life,
@@ -226,7 +226,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
           new TreeMap<>());
     }
 
-    /** As fd3f04f6 sends it. */
+    /** As release 0.2 sends it. */
     public WorkerReport(
         Address worker,
         long life,
@@ -282,7 +282,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
   @Growing
   record ReportSeen(long life, long number, List<String> jobs, int format) implements ToWorker {
 
-    /** As fd3f04f6 sends it. */
+    /** As release 0.2 sends it. */
     public ReportSeen(long life, long number, List<String> jobs) {
       this(life, number, jobs, 0);
     }
@@ -310,7 +310,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
   record RunMap(AttemptId attempt, JobSpec spec, Split split, List<Long> skip, int format)
       implements Order {
 
-    /** In the format of fd3f04f6. */
+    /** In the format of release 0.2. */
     public RunMap(AttemptId attempt, JobSpec spec, Split split, List<Long> skip) {
       this(attempt, spec, split, skip, 0);
     }
@@ -334,7 +334,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
       int maps)
       implements Order {
 
-    /** In the format of fd3f04f6. */
+    /** In the format of release 0.2. */
     public RunReduce(AttemptId attempt, JobSpec spec, List<MapOutput> outputs, List<Long> skip) {
       this(attempt, spec, outputs, skip, 0, 0);
     }
@@ -368,7 +368,9 @@ public sealed interface MapReduceMessage extends KryoMessage {
   @InternalApi
   record OutputNode(Address outputs, long version, int maps) implements KryoMessage {}
 
-  /** In the format of fd3f04f6: output that is elsewhere now, for a reduce task that misses it. */
+  /**
+   * In the format of release 0.2: output that is elsewhere now, for a reduce task that misses it.
+   */
   record OutputsMoved(AttemptId attempt, List<MapOutput> outputs) implements Order {}
 
   /**
@@ -445,8 +447,8 @@ public sealed interface MapReduceMessage extends KryoMessage {
       implements KryoMessage {}
 
   /**
-   * In the format of fd3f04f6: reads a piece of one map task's output. Answer: {@link OutputPiece}
-   * or {@link NoOutput}.
+   * In the format of release 0.2: reads a piece of one map task's output. Answer: {@link
+   * OutputPiece} or {@link NoOutput}.
    *
    * @param map the attempt whose output it is
    * @param partition number of the reduce task

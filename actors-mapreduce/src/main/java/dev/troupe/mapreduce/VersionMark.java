@@ -15,8 +15,8 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An input that does not exist, with which a client submits a job that needs this release. A
- * registry of fd3f04f6 would ignore the job's new parameters and give its tasks to any worker; it
- * misses this input, and refuses the job with its name.
+ * registry of release 0.2 would ignore the job's new parameters and give its tasks to any worker;
+ * it misses this input, and refuses the job with its name.
  */
 @InternalApi
 public final class VersionMark {
@@ -24,41 +24,41 @@ public final class VersionMark {
   public static final String PATH =
       "/this job needs a newer version of Troupe on the masters' node";
 
-  /** Stands before the output of a job on tables, so that 08f2418d refuses it too. */
+  /** Stands before the output of a job on tables, so that release 0.3 refuses it too. */
   private static final String TABLES =
       "(tables need a newer version of Troupe on the masters' node) ";
 
-  /** Likewise 60466c04 refuses a job that writes to an existing table, or to one with a log. */
+  /** Likewise release 0.4 refuses a job that writes to an existing table, or to one with a log. */
   public static final String MODES_NEED_UPGRADE =
       "write modes and Delta Lake need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again";
 
   private static final String MODES = "(" + MODES_NEED_UPGRADE + ") ";
 
-  /** Why a cluster refuses a pipeline while its registry, or each worker, is of 60466c04. */
+  /** Why a cluster refuses a pipeline while its registry, or each worker, is of release 0.4. */
   public static final String PIPELINES_NEED_UPGRADE =
       "pipelines need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again";
 
-  /** Stands before the output of a pipeline's stage, so that 60466c04 refuses it too. */
+  /** Stands before the output of a pipeline's stage, so that release 0.4 refuses it too. */
   private static final String STAGE = "(" + PIPELINES_NEED_UPGRADE + ") ";
 
-  /** Why a cluster refuses a chain or a key while its registry or a worker is of 60466c04. */
+  /** Why a cluster refuses a chain or a key while its registry or a worker is of release 0.4. */
   public static final String BACKGROUND_NEEDS_UPGRADE =
       "keys, and chains in the background, need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again";
 
   private static final String BACKGROUND = "(" + BACKGROUND_NEEDS_UPGRADE + ") ";
 
-  /** Why a cluster refuses a user's job while its registry is of 60466c04. */
+  /** Why a cluster refuses a user's job while its registry is of release 0.4. */
   private static final String USERS_NEED_UPGRADE =
       "users' jobs need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again";
 
   private static final String USERS = "(" + USERS_NEED_UPGRADE + ") ";
 
-  /** Stands before the output of a job that changes a table, so that c132f717 refuses it too. */
+  /** Stands before the output of a job that changes a table, so that release 0.5 refuses it too. */
   private static final String UPKEEP = "(" + JobFormat.TABLES_NEED_UPGRADE + ") ";
 
   private VersionMark() {}
 
-  /** Whether a registry of fd3f04f6 refuses the job. */
+  /** Whether a registry of release 0.2 refuses the job. */
   public static boolean isNeeded(JobSpec spec) {
     return !addIfNeeded(spec).equals(spec);
   }

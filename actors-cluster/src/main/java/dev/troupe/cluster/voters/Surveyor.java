@@ -139,7 +139,7 @@ final class Surveyor {
         .thenApply(report -> new Answer(address, Optional.of(report), false, Port.UNKNOWN));
   }
 
-  /** A node of 08f2418d makes no reports, but may have the groups. */
+  /** A node of release 0.3 makes no reports, but may have the groups. */
   private CompletionStage<Answer> withoutReport(Report own, String address) {
     return own.groups().keySet().stream()
         .map(group -> runs(address, Raft.get(system).actorNames(group).get(0)))

@@ -18,7 +18,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Whole runs of four chains on five nodes, each decided by a seed. In odd seeds a node first loses
  * its disk. Multiples of 3 flush all keys once, multiples of 4 read only at the tails, multiples of
  * 5 have chains of two, and multiples of 7 evict. In seeds that end in 2 or 9, two nodes speak as
- * 08f2418d for the first half of the faults.
+ * release 0.3 for the first half of the faults.
  *
  * <p>The history must be linearizable, and no actor may fail unless its disk does. After the faults
  * the chains become whole, all copies are equal, and only members keep items.

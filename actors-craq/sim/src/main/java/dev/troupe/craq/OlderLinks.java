@@ -4,7 +4,7 @@ import dev.troupe.craq.CraqMessage.Ack;
 import dev.troupe.craq.CraqMessage.Forward;
 import dev.troupe.craq.CraqMessage.Poll;
 
-/** Strips from messages what a node of 08f2418d neither reads nor writes. */
+/** Strips from messages what a node of release 0.3 neither reads nor writes. */
 final class OlderLinks {
   private OlderLinks() {}
 

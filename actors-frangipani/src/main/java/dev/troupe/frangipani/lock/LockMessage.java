@@ -14,9 +14,9 @@ public sealed interface LockMessage extends KryoMessage {
    *
    * @param lease 0 while the clerk has none
    * @param sentNanos by the clerk's clock; it comes back in the answer
-   * @param notice of lost changes, for the status; empty without any, and null from 60466c04, which
-   *     skips it
-   * @param lostPaths their number; 0 from c132f717 and earlier
+   * @param notice of lost changes, for the status; empty without any, and null from release 0.4,
+   *     which skips it
+   * @param lostPaths their number; 0 from release 0.5 and earlier
    */
   @Growing
   record Renew(Address from, long nonce, long lease, long sentNanos, String notice, int lostPaths)
@@ -62,7 +62,7 @@ public sealed interface LockMessage extends KryoMessage {
   /**
    * With {@code alone} no other clerk has the lock in any mode.
    *
-   * @param blocks of the {@link Release} that has made way for it; fd3f04f6 skips them
+   * @param blocks of the {@link Release} that has made way for it; release 0.2 skips them
    */
   @Growing
   record Grant(long lock, Mode mode, boolean alone, List<Put> blocks) implements Step {
@@ -78,7 +78,7 @@ public sealed interface LockMessage extends KryoMessage {
    * A release or a downgrade.
    *
    * @param blocks some of those that the lock covers, as Petal has them, which spares the next
-   *     holder their reading; fd3f04f6 skips them
+   *     holder their reading; release 0.2 skips them
    */
   @Growing
   record Release(long lock, Mode from, Mode to, List<Put> blocks) implements Step {

@@ -40,7 +40,7 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
   /**
    * Each block is atomic, the whole is not.
    *
-   * @param bundle fd3f04f6 skips it
+   * @param bundle release 0.2 skips it
    */
   @Growing
   record Write(long lease, List<Cut> cuts, List<Put> puts, Optional<Bundle> bundle)
@@ -100,7 +100,7 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
   /**
    * Answered when durable. Without versions it confirms that the member is still in the epoch.
    *
-   * @param bundle of the client's write; fd3f04f6 skips it
+   * @param bundle of the client's write; release 0.2 skips it
    */
   @Growing
   record Apply(List<Version> versions, Optional<Bundle> bundle) implements Task {

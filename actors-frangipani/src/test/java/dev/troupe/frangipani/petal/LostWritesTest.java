@@ -256,7 +256,7 @@ class LostWritesTest {
         .hasMessageContainingAll(folder.toString(), "FileAlreadyExists");
   }
 
-  /** Commit fd3f04f6 has written blocks 1 to 8, and after a restart 5 to 12, and was killed. */
+  /** Release 0.2 has written blocks 1 to 8, and after a restart 5 to 12, and was killed. */
   private List<Version> unpackFormatOne() throws IOException {
     Files.createDirectories(folder.resolve("map"));
     try (ZipInputStream zip =

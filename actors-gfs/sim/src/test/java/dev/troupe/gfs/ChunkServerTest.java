@@ -254,7 +254,7 @@ class ChunkServerTest {
     assertOnAll(bytes(30_000), 70_000);
   }
 
-  /** Readers go by this where the master tells no committed length, as that of fd3f04f6. */
+  /** Readers go by this where the master tells no committed length, as that of release 0.2. */
   @Test
   void aTornReplicaTellsItsReadersThatItMayEndTooSoon() throws IOException {
     append(bytes(1_000));

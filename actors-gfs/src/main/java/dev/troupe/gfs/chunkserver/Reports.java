@@ -46,7 +46,7 @@ final class Reports {
     return offered;
   }
 
-  /** A master that answers the heartbeat but not the offer before it is of release fd3f04f6. */
+  /** A master that answers the heartbeat but not the offer before it is of release 0.2. */
   void heartbeatAnswered() {
     if (offered && world.now() - asksUntil >= 0) {
       sendUnasked();

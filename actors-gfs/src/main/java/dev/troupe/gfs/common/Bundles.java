@@ -12,8 +12,8 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Requests and answers that are ready together travel in one message. Clients and masters of
- * fd3f04f6 cannot read those. So a client shows by its name that it can, and sends none before it
- * has got one.
+ * release 0.2 cannot read those. So a client shows by its name that it can, and sends none before
+ * it has got one.
  */
 @InternalApi
 public final class Bundles {

@@ -52,7 +52,9 @@ public interface AttributeMessage {
   /** Of a path and all below it. */
   record Summary(long id, ContentSummary content) implements FurtherAnswer {}
 
-  /** As {@link Gfs#setQuota}. Answer: {@link QuotaListing}. No master of c132f717 can read it. */
+  /**
+   * As {@link Gfs#setQuota}. Answer: {@link QuotaListing}. No master of release 0.5 can read it.
+   */
   record SetQuota(Address replyTo, long id, String path, long bytes, long files)
       implements NewRequest {}
 

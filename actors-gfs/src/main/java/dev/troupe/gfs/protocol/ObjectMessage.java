@@ -22,10 +22,10 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public interface ObjectMessage {
 
-  /** One that may be answered by {@link Declined}, and that no master of 08f2418d can read. */
+  /** One that may be answered by {@link Declined}, and that no master of release 0.3 can read. */
   sealed interface ObjectRequest extends FurtherRequest {}
 
-  /** One that the master declines while a voter may run 08f2418d. */
+  /** One that the master declines while a voter may run release 0.3. */
   sealed interface ObjectChange extends ObjectRequest, NewRequest {}
 
   /** Not done, for a reason that S3 knows. */

@@ -27,7 +27,7 @@ public interface PackMessage {
   record Packing(long id, int mostBytes, int replication, long idleMillis)
       implements FurtherAnswer {}
 
-  /** One that no master of 60466c04 can read. */
+  /** One that no master of release 0.4 can read. */
   sealed interface PackRequest extends FurtherRequest {}
 
   /**

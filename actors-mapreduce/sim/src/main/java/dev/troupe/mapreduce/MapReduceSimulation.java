@@ -144,7 +144,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     return Duration.ofMillis(random.nextLong(1, longest));
   }
 
-  /** In one run of three the last worker is one of fd3f04f6 for most of the time. */
+  /** In one run of three the last worker is one of release 0.2 for most of the time. */
   private static void upgradeLate(Run run) {
     String last = run.world.workers().get(run.world.workers().size() - 1);
     run.world.makeOld(last);

@@ -50,7 +50,7 @@ final class MessageWatch {
   private long declined;
 
   /**
-   * @param isOld whether a node runs the release fd3f04f6
+   * @param isOld whether a node runs release 0.2
    */
   MessageWatch(Sim sim, Predicate<String> isOld) {
     this.sim = sim;

@@ -16,11 +16,11 @@ import dev.troupe.net.Network;
 /**
  * The network of a worker that is to look like one of an earlier release: its reports say no more.
  *
- * @param format 0 for fd3f04f6, or {@link JobFormat#CURRENT} for 60466c04
+ * @param format 0 for release 0.2, or {@link JobFormat#CURRENT} for release 0.4
  */
 record OldWorker(Network network, int format) implements ForwardingNetwork {
 
-  /** Whether fd3f04f6 could read the message, and would do the right thing. */
+  /** Whether release 0.2 could read the message, and would do the right thing. */
   static boolean understands(KryoMessage message) {
     if (message instanceof RunMap map) {
       return map.format() == 0 && !JobFormatRules.needsCurrent(map.spec());

@@ -32,7 +32,7 @@ public record JobKey(String name, String digest) implements KryoMessage {
 
   /**
    * The registry's answer to a job without inputs, which only asks for the work of its key. A
-   * registry of 60466c04 says so too, and then refuses the job itself for the upgrade.
+   * registry of release 0.4 says so too, and then refuses the job itself for the upgrade.
    */
   public static final String UNUSED = "the job has no input";
 

@@ -121,7 +121,7 @@ public final class Coordinator
     this.setup = setup;
   }
 
-  /** A coordinator of fd3f04f6 that takes over must not meet events that it would misread. */
+  /** A coordinator of release 0.2 that takes over must not meet events that it would misread. */
   private static String persistenceId(Setup setup) {
     String format = setup.isCurrent() ? "-format-" + setup.format() : "";
     return "mapreduce-coordinator-" + setup.number() + format;

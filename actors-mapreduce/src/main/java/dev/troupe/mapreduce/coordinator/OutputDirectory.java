@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /**
  * The coordinator's part of the shuffle: it tells reduce tasks where map output is, and decides
  * which output is lost (§3.2, §3.3). In the current format it names nodes ({@link OutputNodes}); in
- * that of fd3f04f6 it names each map task's output with its length.
+ * that of release 0.2 it names each map task's output with its length.
  */
 final class OutputDirectory {
 

@@ -395,9 +395,9 @@ final class Scheduler {
   }
 
   /**
-   * In the format of fd3f04f6 a reduce task holds a slot while it fetches. Those that wait for lost
-   * map output must not hold the very slots in which it would be made again: the one that has least
-   * behind it gives way.
+   * In the format of release 0.2 a reduce task holds a slot while it fetches. Those that wait for
+   * lost map output must not hold the very slots in which it would be made again: the one that has
+   * least behind it gives way.
    */
   private void makeWay() {
     List<Attempt> all = waits(Kind.MAP) ? tasks.all() : List.of();

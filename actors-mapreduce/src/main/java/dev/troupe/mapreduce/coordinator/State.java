@@ -32,7 +32,7 @@ import java.util.TreeMap;
  * changes by events alone.
  *
  * <p>In the current format it keeps under 100 bytes for a task: no lengths, and counters only as
- * sums. In that of fd3f04f6 it keeps the events whole, as that release's snapshots have them.
+ * sums. In that of release 0.2 it keeps the events whole, as that release's snapshots have them.
  */
 final class State {
 

@@ -58,7 +58,7 @@ public final class Words {
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
   }
 
-  /** As {@link #ofUnicode}, by the rule of fd3f04f6: letters alone, and as they are written. */
+  /** As {@link #ofUnicode}, by the rule of release 0.2: letters alone, and as they are written. */
   private static int ofLetters(String text, int from, Consumer<String> word) {
     int at = from;
     for (int letters = 0;

@@ -36,16 +36,16 @@ public final class AcceptedJobs {
   /** Of all that run or wait: less than the serializer takes as one snapshot. */
   static final long MOST_BYTES_OF_ALL = 32 << 20;
 
-  /** What fd3f04f6 allows. */
+  /** What release 0.2 allows. */
   private static final int MOST_PLAIN_SPLITS = 20_000;
 
   private static final long MOST_PLAIN_BYTES = 4 << 20;
 
-  /** The format of fd3f04f6 keeps a length for each map task and reduce task. */
+  /** The format of release 0.2 keeps a length for each map task and reduce task. */
   private static final long MOST_LENGTHS = 1_000_000;
 
   /**
-   * All that a coordinator of fd3f04f6 sees of a job in the current format. So it fails the job
+   * All that a coordinator of release 0.2 sees of a job in the current format. So it fails the job
    * with these words. It would otherwise add parts made by its release's rules to the finished
    * ones.
    */
@@ -58,9 +58,9 @@ public final class AcceptedJobs {
   private AcceptedJobs() {}
 
   /**
-   * A job gets the format of fd3f04f6 only if it can, and some worker knows no other.
+   * A job gets the format of release 0.2 only if it can, and some worker knows no other.
    *
-   * @param allCurrent whether no worker was of fd3f04f6 when the job was planned
+   * @param allCurrent whether no worker was of release 0.2 when the job was planned
    */
   static JobAccepted of(
       String job, JobSpec spec, List<Split> splits, long millis, boolean allCurrent) {
@@ -84,7 +84,7 @@ public final class AcceptedJobs {
     return new JobAccepted(job, InputNotes.notedAsFormer(spec), splits, millis);
   }
 
-  /** A registry of 60466c04 that takes over fails a chain, as it does a pipeline's stage. */
+  /** A registry of release 0.4 that takes over fails a chain, as it does a pipeline's stage. */
   static JobAccepted ofChain(String chain, JobSpec spec, long millis) {
     JobSpec stored = needingUpgrade(withReducers(spec, NO_REDUCER, 1));
     return new JobAccepted(
@@ -213,7 +213,7 @@ public final class AcceptedJobs {
     return splits;
   }
 
-  /** Behind all else, where 08f2418d stops reading. */
+  /** Behind all else, where release 0.3 stops reading. */
   private static void writeFileIds(List<Split> splits, DataOutputStream out) throws IOException {
     out.writeBoolean(true);
     long last = 0;
@@ -225,7 +225,7 @@ public final class AcceptedJobs {
 
   private static void readFileIds(List<Split> splits, DataInputStream in) throws IOException {
     if (in.read() < 0) {
-      return; // accepted by 08f2418d
+      return; // accepted by release 0.3
     }
     long id = 0;
     for (int i = 0; i < splits.size(); i++) {

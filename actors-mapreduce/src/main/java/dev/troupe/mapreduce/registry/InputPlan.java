@@ -40,7 +40,7 @@ record InputPlan(LoggedInput input, List<List<Split>> tasks, boolean packed) {
    * What the planner knows of the workers.
    *
    * @param slots 0 if there is none
-   * @param anyOld whether one is of fd3f04f6, and neither shares a task among files nor unpacks
+   * @param anyOld whether one is of release 0.2, and neither shares a task among files nor unpacks
    */
   record Workers(int slots, boolean anyOld) {}
 

@@ -31,7 +31,7 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param spec the job as it is journaled, with what the planner has found; null if it is refused
  * @param splits one for each map task
- * @param anyWorkerOld whether it was planned so that workers of fd3f04f6 can take part
+ * @param anyWorkerOld whether it was planned so that workers of release 0.2 can take part
  * @param refusal why the job is not run; empty if it is
  */
 @InternalApi

@@ -127,7 +127,7 @@ public record OutputCommit(JobFiles files, String job, JobSpec spec) {
     if (EmptyParts.areAll(spec, counters) && !EmptyParts.keepOne(spec)) {
       return files.makeFolder(to);
     } else if (EmptyParts.areAll(spec, counters)) {
-      // A coordinator of 60466c04 has put all parts into the usual folder.
+      // A coordinator of release 0.4 has put all parts into the usual folder.
       return files
           .exists(JobPaths.output(job))
           .thenCompose(usual -> usual ? moveOutput(to) : files.move(withoutRows(), to, false));

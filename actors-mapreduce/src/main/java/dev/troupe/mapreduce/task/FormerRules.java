@@ -10,9 +10,9 @@ import java.util.concurrent.Callable;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * How fd3f04f6 reads: a lone CR ends no line, a word is letters alone, and nothing is unpacked. A
- * worker keeps to that whenever its order has that release's format, because an old worker may then
- * run the next split, and an old coordinator cannot keep the two kinds apart.
+ * How release 0.2 reads: a lone CR ends no line, a word is letters alone, and nothing is unpacked.
+ * A worker keeps to that whenever its order has that release's format, because an old worker may
+ * then run the next split, and an old coordinator cannot keep the two kinds apart.
  */
 @InternalApi
 public final class FormerRules {

@@ -6,19 +6,21 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class JobFormat {
 
-  /** This release's. Messages and events of fd3f04f6 have no such number, and are read with 0. */
+  /**
+   * This release's. Messages and events of release 0.2 have no such number, and are read with 0.
+   */
   public static final int CURRENT = 3;
 
   /**
    * A worker reports it if it can run a pipeline's stages. Those run in the {@link #CURRENT}
-   * format, but are stored under this one, so that a coordinator of 60466c04 fails them with {@link
-   * #NEEDS_UPGRADE}.
+   * format, but are stored under this one, so that a coordinator of release 0.4 fails them with
+   * {@link #NEEDS_UPGRADE}.
    */
   public static final int PIPELINES = 4;
 
   /**
    * A worker reports it if it knows deletion vectors, column mapping, the jobs of {@code troupe
-   * table} and pipelines with such operators as ranks, which c132f717 does not.
+   * table} and pipelines with such operators as ranks, which release 0.5 does not.
    */
   public static final int TABLES = 5;
 
@@ -34,7 +36,7 @@ public final class JobFormat {
   /** The parameter by which a job says that only workers of that format may run it. */
   public static final String NEEDS = "job.needs-format";
 
-  /** Ends the message of a task that cannot run in the format of fd3f04f6. */
+  /** Ends the message of a task that cannot run in the format of release 0.2. */
   public static final String NEEDS_UPGRADE =
       "this job needs a newer version of Troupe on the masters' node; submit it again after the upgrade";
 

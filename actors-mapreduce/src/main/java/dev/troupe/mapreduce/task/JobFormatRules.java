@@ -20,17 +20,17 @@ public final class JobFormatRules {
   }
 
   /**
-   * Whether the planned job needs the format {@link JobFormat#PIPELINES}: 60466c04 would run it
+   * Whether the planned job needs the format {@link JobFormat#PIPELINES}: release 0.4 would run it
    * wrongly.
    */
   public static boolean needsNewest(JobSpec job) {
     return PipelineStage.is(job) || TableWrite.isAskedBy(job) || LoggedFiles.areIn(job);
   }
 
-  /** Whether a worker of fd3f04f6 would run the job wrongly, or not at all. */
+  /** Whether a worker of release 0.2 would run the job wrongly, or not at all. */
   public static boolean needsCurrent(JobSpec job) {
     try {
-      // A client of fd3f04f6 passes on parameters without knowing what they need.
+      // A client of release 0.2 passes on parameters without knowing what they need.
       return job.parameters().containsKey(JobFormat.NEEDS)
           || job.isMapOnly()
           || job.parameters().containsKey(InputParameters.MALFORMED)

@@ -167,7 +167,9 @@ public final class JobLoader implements AutoCloseable {
     }
   }
 
-  /** Runs code that only this process runs. Jars for fd3f04f6 may use Troupe's libraries there. */
+  /**
+   * Runs code that only this process runs. Jars for release 0.2 may use Troupe's libraries there.
+   */
   private <T, A extends Exception> T defining(Call<T, A, A> code) throws A {
     if (!(loader instanceof JobClassLoader ofJars)) {
       return code.run();

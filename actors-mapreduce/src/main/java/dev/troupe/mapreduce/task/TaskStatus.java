@@ -26,7 +26,7 @@ public final class TaskStatus {
 
   public TaskStatus(ByteBuffer memory) {
     this.memory = memory;
-    // A program that was compiled against fd3f04f6 has 32 for BYTES.
+    // A program that was compiled against release 0.2 has 32 for BYTES.
     pauses = memory.limit() < BYTES ? ByteBuffer.allocate(8) : memory.slice(PAUSES, 8);
   }
 

@@ -101,7 +101,7 @@ final class AttemptWork {
     return new RunMap(id, spec, order.split(), order.skip(), order.format());
   }
 
-  /** In the format of fd3f04f6 a task must give what a worker of that release would. */
+  /** In the format of release 0.2 a task must give what a worker of that release would. */
   private static JobSpec inFormat(JobSpec spec, int format) {
     if (format == JobFormat.CURRENT) {
       return spec;

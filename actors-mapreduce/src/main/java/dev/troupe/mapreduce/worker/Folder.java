@@ -126,7 +126,7 @@ final class Folder {
     int partitions = bytes.limit() < Integer.BYTES ? 0 : bytes.getInt();
     long end = Integer.BYTES + (long) partitions * Long.BYTES;
     boolean sound =
-        bytes.limit() == end // as fd3f04f6 wrote it
+        bytes.limit() == end // as release 0.2 wrote it
             || (bytes.limit() == end + Integer.BYTES
                 && bytes.getInt((int) end) == Hashes.crc32c(bytes.array(), 0, (int) end));
     if (partition < 0 || partition >= partitions || !sound) {

@@ -232,7 +232,7 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
     return new OutputCursor(life, index, 0);
   }
 
-  /** Blocks. For a job in the format of fd3f04f6. */
+  /** Blocks. For a job in the format of release 0.2. */
   private OutputPiece piece(ReadOutput read) throws IOException {
     Partition there = folder.partition(read.map(), read.partition());
     long left = Math.max(0, there.length() - read.offset());

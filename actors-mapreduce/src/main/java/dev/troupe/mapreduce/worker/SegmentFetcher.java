@@ -34,7 +34,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * Does the work of {@link OutputFetcher} for a job in the format of fd3f04f6, whose coordinator
+ * Does the work of {@link OutputFetcher} for a job in the format of release 0.2, whose coordinator
  * names each map task's output: it asks for each of them, piece by piece.
  */
 final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {

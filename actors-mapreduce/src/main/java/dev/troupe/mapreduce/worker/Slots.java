@@ -394,7 +394,8 @@ public final class Slots {
       return; // an answer to the worker before this one, whose reports had numbers of their own
     }
     if (seen.format() < JobFormat.CURRENT) {
-      // A coordinator of fd3f04f6 has taken over. It does not see these, and runs their tasks anew.
+      // A coordinator of release 0.2 has taken over. It does not see these, and runs their tasks
+      // anew.
       attempts.values().stream()
           .filter(running -> running.current && !running.settled)
           .forEach(running -> settle(running, false));

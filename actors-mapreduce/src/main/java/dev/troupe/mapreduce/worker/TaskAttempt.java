@@ -222,7 +222,7 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
     input = complete.segments();
     mapAttempts = complete.attempts();
     if (!fetches) {
-      return reduce(); // in the format of fd3f04f6 it has had a slot all along
+      return reduce(); // in the format of release 0.2 it has had a slot all along
     }
     fetches = false;
     tell(AttemptState.RUNNING, 0.5, List.of(), null, null);

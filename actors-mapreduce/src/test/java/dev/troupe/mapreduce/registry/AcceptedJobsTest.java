@@ -133,7 +133,7 @@ class AcceptedJobsTest {
     assertThat(job.spec().parameters()).containsKey(JobFormat.NEEDS);
   }
 
-  /** A client of fd3f04f6 does not add that the job needs this release. */
+  /** A client of release 0.2 does not add that the job needs this release. */
   @ParameterizedTest
   @CsvSource({"input.kind, csv", "input.malformed, replace", "output.compression, gzip"})
   void aParameterThatOldWorkersIgnoreKeepsAJobFromThem(String name, String value) {

@@ -12,7 +12,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param modified as {@link java.time.Instant} prints it; so is {@code accessed}
  * @param permission -1 if none was set
  * @param target what a link says, or the path of a hard link's file. Of a file in GFS it is the id
- *     and an object's metadata, because release 08f2418d refuses a list with further fields
+ *     and an object's metadata, because release 0.3 refuses a list with further fields
  * @param pieces the names of the pieces that hold its bytes, in their order
  * @param device the number of a device
  * @param xattrs the extended attributes, if it has any
@@ -62,7 +62,7 @@ public record Entry(
     return path.substring(0, path.lastIndexOf('/')) + "/.troupe-" + Pieces.name(path) + ".part";
   }
 
-  /** Of a file in GFS; 0 in a list of release 08f2418d. */
+  /** Of a file in GFS; 0 in a list of release 0.3. */
   long fileId() {
     return target == null ? 0 : Long.parseLong(target.split(" ", 2)[0]);
   }

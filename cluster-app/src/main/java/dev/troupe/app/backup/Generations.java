@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The folders {@code generations/N} of a backup. One appears and disappears by a rename. The newest
- * file of each service also has a name at the top, where release 08f2418d and scripts read it.
+ * file of each service also has a name at the top, where release 0.3 and scripts read it.
  */
 record Generations(Path top) {
   private static final String NUMBER = "[1-9][0-9]{0,8}";
@@ -28,7 +28,7 @@ record Generations(Path top) {
     return top.resolve("generations");
   }
 
-  /** The oldest first. A folder of release 08f2418d is itself the only one. */
+  /** The oldest first. A folder of release 0.3 is itself the only one. */
   List<Generation> all() throws IOException {
     List<Generation> all =
         named(NUMBER).stream()
@@ -102,7 +102,7 @@ record Generations(Path top) {
     }
   }
 
-  /** Makes a generation of a folder of release 08f2418d. */
+  /** Makes a generation of a folder of release 0.3. */
   void adopt(Generation flat, Manifest manifest) throws IOException {
     Path draft = begin(flat.number());
     for (Service service : flat.services()) {
@@ -139,7 +139,7 @@ record Generations(Path top) {
   }
 
   /**
-   * A backup by release 08f2418d would delete all pieces that its own list does not name. It fails
+   * A backup by release 0.3 would delete all pieces that its own list does not name. It fails
    * before that if a folder has the name of that list's draft.
    */
   void keepOutOlderRelease(Service service) throws IOException {

@@ -36,7 +36,7 @@ record SavedUsers(
 
   /** One generation's users. */
   private record Copy(Generation generation, Instant taken, UserState state) {
-    /** Release 60466c04 has recorded nothing, but two of its backups show the difference. */
+    /** Release 0.4 has recorded nothing, but two of its backups show the difference. */
     Copy after(Copy earlier) {
       if (state.withdrawals().complete()) {
         return this;

@@ -50,8 +50,8 @@ public final class GfsGlob {
   }
 
   /**
-   * The inputs to submit for a path or pattern. The cluster resolves patterns itself, but fd3f04f6
-   * does not, so they are expanded here wherever that means the same.
+   * The inputs to submit for a path or pattern. The cluster resolves patterns itself, but release
+   * 0.2 does not, so they are expanded here wherever that means the same.
    */
   @InternalApi
   public List<String> forJob(String text) {

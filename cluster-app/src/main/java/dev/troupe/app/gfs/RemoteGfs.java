@@ -56,7 +56,7 @@ final class RemoteGfs implements Gfs {
     records = new RecordBatches(client);
   }
 
-  /** A node of release c132f717 knows no homes, and lists the root for everybody who may. */
+  /** A node of release 0.5 knows no homes, and lists the root for everybody who may. */
   Home home() {
     try {
       return GfsConnection.await(client.call("home")).as(Home.class);
@@ -74,7 +74,7 @@ final class RemoteGfs implements Gfs {
     try {
       GfsConnection.await(client.call("may-write", path));
     } catch (CommandFailure unanswered) {
-      // Nodes of release c132f717 lack this call. The commit checks the right in any case.
+      // Nodes of release 0.5 lack this call. The commit checks the right in any case.
     }
   }
 

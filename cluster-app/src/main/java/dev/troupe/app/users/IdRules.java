@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Decides the {@link User#id ids} in a change before it is committed. The first user of a name has
- * the name as her id, as all users of release c132f717 have, and a later one gets a drawn tag.
+ * the name as her id, as all users of release 0.5 have, and a later one gets a drawn tag.
  */
 final class IdRules {
 
@@ -55,7 +55,7 @@ final class IdRules {
     return user.withTag(wasUsed || mayHaveBeenUsed ? "%08x".formatted(drawn) : "");
   }
 
-  /** The command of release c132f717 drops the tags of the users that it changes. */
+  /** The command of release 0.5 drops the tags of the users that it changes. */
   private static User replaced(User live, User given) {
     return live != null && !Collections.disjoint(live.secrets(), given.secrets())
         ? given.withTag(live.tag())

@@ -10,7 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param users with those parts filled in that the kind needs
  * @param ofBackup what a restore adds to the cluster's record
- * @param basis the id of the list by which a restore has decided; 0 from release 60466c04
+ * @param basis the id of the list by which a restore has decided; 0 from release 0.4
  */
 @InternalApi
 @Growing
@@ -28,8 +28,8 @@ public record UserChange(Kind kind, List<User> users, Withdrawals ofBackup, long
     /** Adds those whose names are free. */
     RESTORE,
     /**
-     * A restore that also replaces users, and removes those given without a secret. Release
-     * 60466c04 cannot read it.
+     * A restore that also replaces users, and removes those given without a secret. Release 0.4
+     * cannot read it.
      */
     REPLACE;
 

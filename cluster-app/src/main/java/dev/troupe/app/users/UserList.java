@@ -30,7 +30,7 @@ record UserList(long id, List<User> users, boolean open, Withdrawals withdrawals
   private static final long END_OF_SEED_IDS = FIRST_DRAWN_ID + (1L << Integer.SIZE);
 
   UserList {
-    if (withdrawals == null) { // stored by release 60466c04
+    if (withdrawals == null) { // stored by release 0.4
       withdrawals = id < END_OF_SEED_IDS ? Withdrawals.NONE : Withdrawals.UNKNOWN;
     }
     users = users.stream().sorted(Comparator.comparing(User::name)).toList();

@@ -15,7 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
  * The record of the changes that have removed a user, ended a secret, or replaced rights or keys.
  * Of two lists of users, the one whose record includes the other's is the later.
  *
- * @param complete false if release 60466c04 may have made changes, or old ones have been dropped
+ * @param complete false if release 0.4 may have made changes, or old ones have been dropped
  * @param entries the oldest first
  */
 @InternalApi

@@ -54,7 +54,7 @@ class UserPlanTest {
     return new UserState(state.users(), Withdrawals.UNKNOWN);
   }
 
-  /** A state without a record is saved as release 60466c04 did. */
+  /** A state without a record is saved as release 0.4 did. */
   private Generation save(int cluster, UserState state) throws IOException {
     int number = generations.size() + 1;
     Path folder = Files.createDirectory(top.resolve("" + number));

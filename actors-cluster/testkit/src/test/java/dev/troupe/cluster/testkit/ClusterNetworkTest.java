@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** n1 and n2 send on the remoting, n3 sends on the lane, and w1 is as a node of fd3f04f6. */
+/** n1 and n2 send on the remoting, n3 sends on the lane, and w1 is as a node of release 0.2. */
 @Timeout(180)
 @Tag("cluster")
 class ClusterNetworkTest {

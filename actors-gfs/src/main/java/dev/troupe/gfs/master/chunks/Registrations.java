@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * thousand chunkservers that find a new master fill neither its queue nor its heap. Their replicas
  * count from the last part on.
  *
- * <p>A chunkserver with very few replicas, or of release fd3f04f6, sends its parts unasked.
+ * <p>A chunkserver with very few replicas, or of release 0.2, sends its parts unasked.
  */
 @InternalApi
 public final class Registrations {

@@ -111,7 +111,7 @@ public final class Metadata {
     return answers;
   }
 
-  /** Whether no node of fd3f04f6 is left, so that the log may have what those cannot read. */
+  /** Whether no node of release 0.2 is left, so that the log may have what those cannot read. */
   public boolean isUpgraded() {
     return upgraded;
   }

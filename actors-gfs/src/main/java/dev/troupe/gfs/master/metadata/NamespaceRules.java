@@ -34,7 +34,7 @@ public final class NamespaceRules {
         : Decision.done(ask.id(), new GfsEvent.FolderMade(text));
   }
 
-  /** Deletes as fd3f04f6 does; {@link DeletionRules#delete} may hide instead. */
+  /** Deletes as release 0.2 does; {@link DeletionRules#delete} may hide instead. */
   public static Decision delete(Namespace names, Delete ask) {
     String text = NamespacePathRules.normal(ask.path());
     Optional<String> problem = NamespacePathRules.problem(text);

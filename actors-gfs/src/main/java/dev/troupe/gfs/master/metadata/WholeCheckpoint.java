@@ -15,8 +15,8 @@ import org.apache.pekko.annotation.InternalApi;
 import org.pcollections.TreePSet;
 
 /**
- * A checkpoint as fd3f04f6 reads and writes it: all in one snapshot. The master writes these until
- * it {@link Metadata#isUpgraded is upgraded}, and {@link Checkpoint}s from then on.
+ * A checkpoint as release 0.2 reads and writes it: all in one snapshot. The master writes these
+ * until it {@link Metadata#isUpgraded is upgraded}, and {@link Checkpoint}s from then on.
  *
  * @param holders each set of holders once
  * @param holdersOfChunks an index into those for each chunk; empty if no holders are known

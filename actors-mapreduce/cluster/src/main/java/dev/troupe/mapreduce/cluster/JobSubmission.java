@@ -174,7 +174,9 @@ public record JobSubmission(
     }
   }
 
-  /** A node of c132f717 does not know the call, and has no quotas. The commit checks them again. */
+  /**
+   * A node of release 0.5 does not know the call, and has no quotas. The commit checks them again.
+   */
   private void chargeTo(String output, String folder) {
     files
         .chargeTo(output, folder)

@@ -58,7 +58,7 @@ public record JoinHalves(Stage whole, List<Stage.Feed> left, List<Stage.Feed> ri
     };
   }
 
-  /** The parameters that a half needs. A worker of c132f717 would take it for the whole. */
+  /** The parameters that a half needs. A worker of release 0.5 would take it for the whole. */
   public static Map<String, String> parametersOf(Stage stage) {
     if (stage.shuffle() instanceof KeyGathering) {
       return Map.of(HALF, FIRST, JobFormat.NEEDS_TABLES, "true");

@@ -10,7 +10,7 @@ import java.io.OutputStream;
 import java.io.Serializable;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Tells the plans that a worker of c132f717 cannot read, as it lacks their classes. */
+/** Tells the plans that a worker of release 0.5 cannot read, as it lacks their classes. */
 final class NewerCode {
   private NewerCode() {}
 

@@ -10,7 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param pipeline the name of its class
  * @param warnings each begins with the user's line
  * @param needsMicroseconds whether the output may fail on an input's time with nanoseconds
- * @param needsNewWorkers whether those of c132f717 cannot run it
+ * @param needsNewWorkers whether those of release 0.5 cannot run it
  */
 @InternalApi
 public record ReviewedPlan(

@@ -15,7 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * Names the small files that share map tasks. The list is a file in the job's folder, so that no
  * message or event grows with their number. Such a task's split is a range of the list. If its
- * files have ids, those follow the range, where workers of 08f2418d do not look.
+ * files have ids, those follow the range, where workers of release 0.3 do not look.
  *
  * <p>The worker fetches the task's files into one local bundle. There each file's entry is followed
  * by its content in blocks, and by a block of no bytes.

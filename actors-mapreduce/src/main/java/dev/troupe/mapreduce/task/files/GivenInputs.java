@@ -9,7 +9,8 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Carries a job's patterns beside the paths that a command has expanded them to. Only a registry of
- * fd3f04f6 needs those paths. A commit may have outdated them, so the planner lists the patterns.
+ * release 0.2 needs those paths. A commit may have outdated them, so the planner lists the
+ * patterns.
  */
 @InternalApi
 public final class GivenInputs {

@@ -58,7 +58,7 @@ public final class SplitPlan {
   private static final int MOST_HEADS = 2_000;
 
   /**
-   * A worker of fd3f04f6 would not see it, but gets no task of a job with more splits than this.
+   * A worker of release 0.2 would not see it, but gets no task of a job with more splits than this.
    */
   private static final int MOST_HEADS_FOR_OLD_WORKERS = 20_000;
 
@@ -145,7 +145,9 @@ public final class SplitPlan {
     return packed(heads, false);
   }
 
-  /** The same, for a job that a worker of fd3f04f6 may get unless a file is found to be packed. */
+  /**
+   * The same, for a job that a worker of release 0.2 may get unless a file is found to be packed.
+   */
   public CompletionStage<Set<String>> packed(
       Function<String, CompletionStage<byte[]>> heads, boolean forOldWorkers) {
     List<String> paths =

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A node of fd3f04f6 cannot read a message or a journal with an {@link InputKind} that it does not
- * know. So a job with a later kind says {@code TEXT}, and has its kind in a parameter.
+ * A node of release 0.2 cannot read a message or a journal with an {@link InputKind} that it does
+ * not know. So a job with a later kind says {@code TEXT}, and has its kind in a parameter.
  */
 @InternalApi
 public final class InputKinds {

@@ -34,8 +34,8 @@ public final class InputParameters {
   }
 
   /**
-   * Further parameters that follow from these. A worker of 08f2418d would ignore {@code csv.quote},
-   * but refuses this {@code csv.escape}.
+   * Further parameters that follow from these. A worker of release 0.3 would ignore {@code
+   * csv.quote}, but refuses this {@code csv.escape}.
    */
   @InternalApi
   public static Map<String, String> implied(Parameters parameters) {

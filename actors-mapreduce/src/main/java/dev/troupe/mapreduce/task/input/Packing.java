@@ -47,7 +47,7 @@ public final class Packing {
     OutputPacking.of(job);
   }
 
-  /** Whether the job has a parameter on packing that a worker of fd3f04f6 would ignore. */
+  /** Whether the job has a parameter on packing that a worker of release 0.2 would ignore. */
   public static boolean isAskedFor(JobSpec job) {
     return OutputPacking.of(job) != OutputPacking.NONE
         || (job.input() == InputKind.WHOLE_FILE && applies(job));

@@ -26,7 +26,7 @@ public record LoggedFile(
     return new LoggedFile(table, columns, partition, mapping, Optional.of(loaded));
   }
 
-  /** Whether a task of c132f717 would take other rows from it than the table has. */
+  /** Whether a task of release 0.5 would take other rows from it than the table has. */
   boolean needsNewTasks() {
     return !mapping.isNone() || deleted.isPresent();
   }

@@ -57,7 +57,9 @@ public final class LoggedFiles {
   /** Each order of a task has the parameters. */
   private static final int LONGEST_MAPPING = 64 << 10;
 
-  /** Stands where a task of c132f717 expects a column's kind, which fails it with these words. */
+  /**
+   * Stands where a task of release 0.5 expects a column's kind, which fails it with these words.
+   */
   private static final String NEEDS_NEW_TASKS = "(" + JobFormat.TABLES_NEED_UPGRADE + ")";
 
   private static final String NO_BITMAP = "-";

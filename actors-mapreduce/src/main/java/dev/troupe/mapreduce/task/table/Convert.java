@@ -416,7 +416,7 @@ public final class Convert implements Chain {
     }
   }
 
-  /** A worker of 60466c04 would ignore the chosen types, but fails for lack of this class. */
+  /** A worker of release 0.4 would ignore the chosen types, but fails for lack of this class. */
   static final class ChooseColumns extends MergeColumns {}
 
   /** Emits each row's plain values, in the order and the types of the columns that were found. */

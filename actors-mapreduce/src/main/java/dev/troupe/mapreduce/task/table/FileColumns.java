@@ -37,7 +37,7 @@ record FileColumns(
 
   private static final int PATH_AT = 5;
 
-  /** The row comes first, so that a worker of 60466c04 reads it as a {@link Column}. */
+  /** The row comes first, so that a worker of release 0.4 reads it as a {@link Column}. */
   String toJson() {
     List<Object> plain = new ArrayList<>(row.toPlain());
     plain.addAll(

@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** By the rules of fd3f04f6 only LF ends a line, and takes a CR before it along. */
+/** By the rules of release 0.2 only LF ends a line, and takes a CR before it along. */
 class FormerLinesTest {
 
   private static final List<String> PIECES = List.of("a", "\u00df", "eight by", "\r", "\r", "\n");

@@ -20,7 +20,7 @@ import org.apache.pekko.annotation.InternalApi;
 public record DefaultHeap(long voter, long worker) {
   static final String FILE = "default-heap";
 
-  /** The roles' default settings need so much, and so does a store that fd3f04f6 has filled. */
+  /** The roles' default settings need so much, and so does a store that release 0.2 has filled. */
   private static final long LEAST_OF_VOTER = 512;
 
   private static final long LEAST_OF_WORKER = 256;

@@ -28,7 +28,7 @@ public record VoterFolder(String id, Instant made) {
     }
   }
 
-  /** Empty also for a node of release 08f2418d or before. */
+  /** Empty also for a node of release 0.3 or before. */
   public static Optional<VoterFolder> in(JsonNode status) {
     return Optional.ofNullable(status.get(KEY))
         .map(

@@ -296,7 +296,7 @@ class FolderBackupTest {
     troupe(0, "restore --check ~/bak/store.bak");
   }
 
-  /** Leaves the layout of release 08f2418d. */
+  /** Leaves the layout of release 0.3. */
   private void flatten() throws IOException {
     for (String name :
         List.of(

@@ -42,7 +42,7 @@ public record User(
     rights = List.copyOf(rights);
     secrets = List.copyOf(secrets);
     sshKeys = List.copyOf(sshKeys);
-    tag = tag == null ? "" : tag; // stored by release c132f717
+    tag = tag == null ? "" : tag; // stored by release 0.5
     if (!tag.isEmpty() && !TAG.matcher(tag).matches()) {
       throw new IllegalArgumentException("a user's tag has 8 hexadecimal digits");
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Entries of revision 5 stop where release c132f717 stopped them, whose results these are. */
+/** Entries of revision 5 stop where release 0.5 stopped them, whose results these are. */
 class Revision5Test {
   private final Redis redis = Redis.start("troupe.kv.max-reply-bytes = 1 MiB");
   private final RawClient client = redis.connect();
