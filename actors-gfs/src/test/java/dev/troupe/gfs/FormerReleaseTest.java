@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Masters and clients of fd3f04f6, which know neither holders nor retirements, beside these. */
+/** Masters and clients of release 0.2, which know neither holders nor retirements, beside these. */
 class FormerReleaseTest {
 
   record Batch(long millis, List<Object> events) {}

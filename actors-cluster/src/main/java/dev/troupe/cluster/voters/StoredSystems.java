@@ -29,7 +29,7 @@ record StoredSystems(Path data) {
     }
   }
 
-  /** A node of 08f2418d has left only the systems' folders. */
+  /** A node of release 0.3 has left only the systems' folders. */
   List<String> read() {
     return ROLES.stream()
         .filter(it -> Files.exists(marker(it)) || Files.isDirectory(data.resolve(it)))

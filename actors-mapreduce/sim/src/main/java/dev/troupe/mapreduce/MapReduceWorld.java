@@ -152,7 +152,7 @@ final class MapReduceWorld implements AutoCloseable {
     delays = by;
   }
 
-  /** Before the run begins: the node's worker is one of fd3f04f6, until it is upgraded. */
+  /** Before the run begins: the node's worker is one of release 0.2, until it is upgraded. */
   void makeOld(String node) {
     makeOld(node, 0);
   }

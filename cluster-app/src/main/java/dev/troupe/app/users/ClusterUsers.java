@@ -202,7 +202,7 @@ public final class ClusterUsers {
     return change;
   }
 
-  /** The command of release 60466c04 sends all users of its backup. */
+  /** The command of release 0.4 sends all users of its backup. */
   private static void requireOnlyNew(UserList list, UserChange change) {
     UserState saved = new UserState(change.users(), change.ofBackup());
     for (RestoreRules.Step step : RestoreRules.decide(list.state(), saved)) {
