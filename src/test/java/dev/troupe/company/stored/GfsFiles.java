@@ -3,12 +3,14 @@ package dev.troupe.company.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** GFS' files: plain, moved, deleted, of records, and a snapshot that has since diverged. */
 final class GfsFiles implements Subject {
   private static final int FORMAT_WITH_SNAPSHOTS = 3;
+  private static final int FORMAT_WITH_PACKS = 5;
 
   @Override
   public int firstFormat() {
@@ -47,5 +49,18 @@ final class GfsFiles implements Subject {
       files.put("folder/large", large + "more\n");
     }
     assertThat(Tree.read(node, "gfs", "/files-" + round)).isEqualTo(files);
+  }
+
+  /** Only a packed file has a start within its chunk. */
+  @Override
+  public void checkAfterKill(Node node) {
+    if (node.format() >= FORMAT_WITH_PACKS) {
+      for (String round : List.of(EARLY, LATE)) {
+        assertThat(
+                node.json("gfs", "locations", "/files-" + round + "/folder/moved")
+                    .findValues("start"))
+            .hasSize(1);
+      }
+    }
   }
 }

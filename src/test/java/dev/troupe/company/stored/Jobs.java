@@ -88,6 +88,7 @@ final class Jobs implements Subject {
   public void checkAfterKill(Node node) throws IOException {
     Await.eventually("all jobs end", Cli.LIMIT, () -> unfinished(node).isEmpty());
     assertThat(jobs(node))
+        .filteredOn(job -> !job.toString().contains(DeltaTables.FOLDER))
         .hasSize(List.of(EARLY, LATE).size() + jobsInFlight(node))
         .allSatisfy(job -> assertThat(job.path("phase").asText()).as("%s", job).isEqualTo("done"));
     Map<String, String> parts = Tree.read(node, "gfs", "/outputs");

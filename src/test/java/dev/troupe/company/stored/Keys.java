@@ -59,7 +59,7 @@ final class Keys implements Subject {
     }
   }
 
-  private static Resp connect(Node node) throws Exception {
+  static Resp connect(Node node) throws Exception {
     Optional<String> secret = node.secret();
     Resp store = new Resp(node.port(NodePort.REDIS), Cli.LIMIT);
     if (secret.isPresent()) {

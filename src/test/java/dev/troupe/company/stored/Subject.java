@@ -19,9 +19,11 @@ interface Subject {
     return Stream.of(
             new Users(),
             new Keys(),
+            new StoreCollections(),
             new GfsFiles(),
             new S3Objects(),
             new Jobs(),
+            new DeltaTables(),
             new FrangipaniFiles(),
             new Znodes(),
             new CraqItems(),
