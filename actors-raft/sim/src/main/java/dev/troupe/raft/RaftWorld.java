@@ -45,6 +45,7 @@ final class RaftWorld implements AutoCloseable {
 
   private final Exercise exercise;
   private final ReadWatch reads;
+  private final VoteWatch votes;
   private final FailureWatch failures = new FailureWatch();
   private final WorldParts parts;
   private final TreeMap<String, String> members = new TreeMap<>();
@@ -84,6 +85,7 @@ final class RaftWorld implements AutoCloseable {
     this.properties = parts.properties();
     this.exercise = new Exercise(properties);
     this.reads = new ReadWatch(exercise::leads, properties);
+    this.votes = new VoteWatch(properties);
     sim =
         Sim.seeded(
             seed,
@@ -109,6 +111,7 @@ final class RaftWorld implements AutoCloseable {
   void watchMembers() {
     sim.always("only its disk makes a member fail", failures::violation);
     sim.always("reads see what is committed (§8)", reads::violation);
+    sim.always("a vote is on disk before it leaves (Figure 2)", votes::violation);
   }
 
   /** Something asked of a node's member by an operator, and what to do with its reply. */
@@ -139,7 +142,7 @@ final class RaftWorld implements AutoCloseable {
                   context,
                   world,
                   reads.answering(
-                      world.nodeName(), settings.reads().lease(), network(world, parts)));
+                      world.nodeName(), settings.reads().lease(), votes, network(world, parts)));
           SnapshotFiles snapshots = new SimSnapshots(world.files());
           properties.written().areIn(snapshots, world.nodeName());
           ClientBounds bounds = new ClientBounds(settings.client());

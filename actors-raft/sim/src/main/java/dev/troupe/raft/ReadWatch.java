@@ -96,11 +96,13 @@ final class ReadWatch {
    * The same network, on which a node's member is seen to answer.
    *
    * @param lease whether it uses one where it leads
+   * @param votes sees what it sends to other members
    */
-  RaftNetwork answering(String node, boolean lease, RaftNetwork network) {
+  RaftNetwork answering(String node, boolean lease, VoteWatch votes, RaftNetwork network) {
     return new RaftNetwork() {
       @Override
       public void toMember(String to, Object message) {
+        votes.onSent(node, to, message);
         network.toMember(to, message);
       }
 
