@@ -36,8 +36,16 @@ final class UpgradeRules {
    * @param settled whether the node has had the time to learn who belongs to its cluster
    */
   record View(Roster roster, Map<String, Standing> heard, Set<String> older, boolean settled) {
+    /**
+     * The voters that a node without a vote knows of may all be replaced. Then any node's word
+     * counts.
+     */
     List<Standing> ofVoters() {
-      return roster.voters().keySet().stream().map(heard::get).filter(Objects::nonNull).toList();
+      List<Standing> known =
+          roster.voters().keySet().stream().map(heard::get).filter(Objects::nonNull).toList();
+      return known.isEmpty() && roster.role() == Role.FOLLOWER
+          ? List.copyOf(heard.values())
+          : known;
     }
 
     /** A voter that is not awaited counts too, while it is seen to run. */

@@ -38,6 +38,7 @@ final class VersionExchange extends AbstractBehavior<Object> {
   private final Map<String, Standing> heard = new HashMap<>();
   private final Map<String, Program> older = new HashMap<>();
   private final Set<String> probing = new HashSet<>();
+  private final Set<String> silent = new HashSet<>();
   private Roster roster = Roster.NONE;
   private Standing told;
 
@@ -71,10 +72,12 @@ final class VersionExchange extends AbstractBehavior<Object> {
     Set<String> nodes = roster.all().keySet();
     heard.keySet().retainAll(nodes);
     older.keySet().retainAll(nodes);
+    silent.retainAll(nodes);
     decide();
     boolean follows = roster.role() == Roster.Role.FOLLOWER;
     if (told.version() < PROGRAM) {
-      (follows ? roster.voters().keySet() : nodes).forEach(this::probe);
+      Set<String> voters = roster.voters().keySet();
+      (follows && !silent.containsAll(voters) ? voters : nodes).forEach(this::probe);
     } else if (!follows) {
       roster.awaited().keySet().stream()
           .filter(node -> look == Look.AT_ALL || !hasRisen(heard.get(node)))
@@ -96,6 +99,11 @@ final class VersionExchange extends AbstractBehavior<Object> {
   private Behavior<Object> onProbed(Probed probed) {
     String node = probed.node();
     probing.remove(node);
+    if (probed.program() == Program.UNKNOWN) {
+      silent.add(node);
+    } else {
+      silent.remove(node);
+    }
     Program before = older.remove(node);
     if (probed.program() == Program.WITH_VERSION) {
       send(node, true);

@@ -53,6 +53,15 @@ class UpgradeRulesTest {
   }
 
   @Test
+  void aFollowerWhoseVotersAreGoneTakesAnyNodesWord() {
+    assertThat(UpgradeRules.next(FRESH, view(Role.FOLLOWER, Map.of("w1", RISEN)))).isEqualTo(RISEN);
+    assertThat(
+            UpgradeRules.next(FRESH, view(Role.FOLLOWER, Map.of("w1", RISEN, "n2", UPGRADED)))
+                .version())
+        .isEqualTo(5);
+  }
+
+  @Test
   void onlyAVotersWordIsTaken() {
     assertThat(UpgradeRules.next(UPGRADED, view(Role.VOTER, Map.of("w1", RISEN))).floor())
         .isEqualTo(5);
