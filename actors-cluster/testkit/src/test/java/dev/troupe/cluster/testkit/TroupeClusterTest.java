@@ -52,6 +52,7 @@ class TroupeClusterTest {
   @Test
   void cutsAndDelaysReachTheDataLane() throws InterruptedException {
     assertThat(sendOnLane("n1", "n2", "before")).isEqualTo(on("n2").receive(ofSeconds(60)).get());
+    awaitDirectory("n1", nodes -> true); // an isolated node could no longer announce itself
 
     cluster.isolate("n2");
     sendOnLane("n1", "n2", "to the isolated");
