@@ -123,6 +123,7 @@ public record JobSource(Path jar, Optional<String> className) {
             .collect(Collectors.joining(File.pathSeparator));
     List<String> arguments =
         new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-encoding", "UTF-8"));
+    arguments.add("-Xprefer:source"); // or dates would choose between a file and a library's class
     arguments.addAll(List.of("-cp", classPath));
     arguments.addAll(List.of("-sourcepath", root.toString()));
     if (Runtime.version().feature() > OLDEST_JAVA) {

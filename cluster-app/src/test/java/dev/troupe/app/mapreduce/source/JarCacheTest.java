@@ -102,6 +102,19 @@ class JarCacheTest {
   }
 
   @Test
+  void aFileBesideTheJobWinsOverANewerClassOfALibrary() throws IOException {
+    Path job = write("A.java", "class A { String text = L.TEXT; }");
+    String source = "class L { static final String TEXT = \"%s\"; }";
+    Path library = folder.resolve("l.jar");
+    Path ofLibrary = write("lib/L.java", source.formatted("library"));
+    Files.write(library, JobSource.jar(ofLibrary, List.of(), Optional.empty()));
+    for (String text : List.of("one", "two")) {
+      Files.setLastModifiedTime(write("L.java", source.formatted(text)), FileTime.fromMillis(0));
+      assertThat(classes(job, library)).contains(text);
+    }
+  }
+
+  @Test
   void aMistakeIsToldEachTimeWithItsLineAndWithoutTheImpliedImports() throws IOException {
     write("module-info.java", "module beside {}");
     String text = "import dev.troupe.mapreduce.pipeline.*; abstract class A extends Query { X x; }";
