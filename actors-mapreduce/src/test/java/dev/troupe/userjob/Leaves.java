@@ -13,6 +13,9 @@ import java.io.PrintStream;
 import java.io.Serializable;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.spi.FileTypeDetector;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +40,14 @@ public final class Leaves implements Mapper<Long, String, String, Long> {
   private static final class Logs {
     static void silence() {
       Logger.getLogger("").setLevel(Level.OFF);
+    }
+  }
+
+  /** A provider that the JDK loads once for each process. */
+  public static final class Detector extends FileTypeDetector {
+    @Override
+    public String probeContentType(Path path) {
+      return "text/x-own";
     }
   }
 
@@ -88,6 +99,8 @@ public final class Leaves implements Mapper<Long, String, String, Long> {
       case "time zone" -> TimeZone.setDefault(TimeZone.getTimeZone(ZoneId.of("Asia/Tokyo")));
       case "stream" -> System.setOut(new PrintStream(OutputStream.nullOutputStream()));
       case "shutdown hook" -> Runtime.getRuntime().addShutdownHook(new Thread(() -> {}));
+      case "search for providers", "provider" ->
+          context.count("type " + Files.probeContentType(Path.of("unknown")), 1);
       case "logger" -> Logs.silence();
       case "native method" -> FIELD.add(new Native());
       case "system resource" ->

@@ -72,6 +72,7 @@ final class ChildMain {
     Thread listener = new Thread(this::listen, "troupe-orders");
     listener.setDaemon(true);
     listener.start();
+    SystemClassPath.listen();
     if (warmUp) {
       warmUp();
     }
@@ -79,7 +80,8 @@ final class ChildMain {
       JvmState first = JvmState.now();
       while (true) {
         ChildOrder order = orders.take();
-        answers.write(order.isUnload() ? ChildAnswer.unloaded(unload().find(first)) : run(order));
+        answers.write(
+            order.isUnload() ? ChildAnswer.unloaded(unload().find(first)) : run(order, first));
       }
     } catch (ExecutionException e) {
       e.getCause().printStackTrace();
@@ -100,11 +102,15 @@ final class ChildMain {
   }
 
   /** Another job comes without an order to unload only after a built-in one. */
-  private ChildAnswer run(ChildOrder order)
+  private ChildAnswer run(ChildOrder order, JvmState state)
       throws InterruptedException, ExecutionException, IOException {
     if (!order.owner().equals(owner)) {
       unload();
-      loaded = LoadedJob.of(order.jar(), order.classPathJobs());
+      state.beforeJob();
+      loaded = LoadedJob.of(order.jar(), order.classPathJobs()).orElse(null);
+      if (loaded == null) {
+        return ChildAnswer.NEEDS_NEW_JVM;
+      }
       owner = order.owner();
     }
     return loaded.run(() -> answer(order));

@@ -110,6 +110,16 @@ final class Children implements JobProcesses {
         return found.get().child.claim(demand);
       }
     }
+    return start(demand);
+  }
+
+  /** One that has run nothing. */
+  ChildProcess takeNew(ChildDemand demand) throws IOException {
+    count(1);
+    return start(demand);
+  }
+
+  private ChildProcess start(ChildDemand demand) throws IOException {
     try {
       return ChildProcess.start(command, demand, false, folder, sandboxes, containers)
           .claim(demand);

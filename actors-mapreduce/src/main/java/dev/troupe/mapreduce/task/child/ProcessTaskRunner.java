@@ -211,6 +211,11 @@ public final class ProcessTaskRunner implements TaskRunner {
 
   /** Runs the attempt, and waits for its end. */
   private ChildAnswer run(Attempt attempt, AttemptOutput.Log log) {
+    ChildAnswer answer = run(attempt, log, false);
+    return answer.equals(ChildAnswer.NEEDS_NEW_JVM) ? run(attempt, log, true) : answer;
+  }
+
+  private ChildAnswer run(Attempt attempt, AttemptOutput.Log log, boolean inNewJvm) {
     String job = attempt.id().job();
     Optional<String> pipeline = attempt.order().pipeline();
     Optional<String> owner = children.owner(attempt.order().owner(), attempt.order().isBuiltIn());
@@ -220,7 +225,8 @@ public final class ProcessTaskRunner implements TaskRunner {
     int heap = containers.heapFor(attempt.job().heapMegabytes());
     ChildProcess child;
     try {
-      child = children.take(owner, new ChildDemand(heap, user, network));
+      ChildDemand demand = new ChildDemand(heap, user, network);
+      child = inNewJvm ? children.takeNew(demand) : children.take(owner, demand);
     } catch (IOException e) {
       return ChildAnswer.of(Fault.of(Fault.Kind.DISK, "no JVM can be started for the task: " + e));
     }
@@ -246,7 +252,8 @@ public final class ProcessTaskRunner implements TaskRunner {
               new Fault(Fault.Kind.TOO_MUCH_OUTPUT, text, "", child.status().record(), -1));
     }
     // After a failure the job's classes may be in any state.
-    boolean keep = answer.fault().isEmpty() && !attempt.wasAskedToEnd() && child.isClean();
+    boolean hasResult = answer.map().isPresent() || answer.reduce().isPresent();
+    boolean keep = hasResult && !attempt.wasAskedToEnd() && child.isClean();
     children.giveBack(owner, child, keep);
     return answer;
   }

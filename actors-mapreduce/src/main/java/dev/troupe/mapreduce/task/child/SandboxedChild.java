@@ -72,6 +72,8 @@ final class SandboxedChild {
       return ChildAnswer.of(sandbox.leave(order.map().get(), answer.map().get()));
     } else if (order.reduce().isPresent() && answer.reduce().isPresent()) {
       return ChildAnswer.of(sandbox.leave(order.reduce().get(), answer.reduce().get()));
+    } else if (answer.equals(ChildAnswer.NEEDS_NEW_JVM)) {
+      return answer;
     }
     // The coordinator would repeat a stopped attempt without counting it.
     return ChildAnswer.of(

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.reuse;
 
 import dev.troupe.mapreduce.task.JobClassLoader;
 import java.lang.reflect.Modifier;
+import java.security.Permission;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,9 @@ final class ClassRules {
           "java.util.regex",
           "java.util.stream",
           "java.util.zip",
+          "java.security.spec",
+          "javax.crypto",
+          "javax.crypto.spec",
           "jdk.internal.reflect");
 
   /** Each of these is in one of those packages, and sets something for the whole process. */
@@ -58,6 +62,7 @@ final class ClassRules {
 
   private static final Set<String> CLASSES =
       Set.of(
+          "java.net.InetAddress",
           "java.net.URI",
           "java.net.URL",
           "java.net.URLDecoder",
@@ -67,7 +72,6 @@ final class ClassRules {
           "java.nio.channels.FileChannel$MapMode",
           "java.security.AccessController",
           "java.security.MessageDigest",
-          "java.security.PrivilegedAction",
           "java.security.SecureRandom",
           "java.sql.Date",
           "java.sql.Time",
@@ -85,24 +89,29 @@ final class ClassRules {
         .or(
             () ->
                 used.stream()
-                    .filter(type -> loader.equals(type.getClassLoader()) && mayBeNative(type))
-                    .map(type -> "the native code of " + type.getName())
+                    .filter(type -> loader.equals(type.getClassLoader()))
+                    .flatMap(type -> nativeCode(type).stream())
                     .findFirst());
   }
 
   private static boolean keepsNothing(Class<?> ofJdk) {
     String name = ofJdk.getName();
-    return Throwable.class.isAssignableFrom(ofJdk)
+    return ofJdk.isInterface()
+        || ofJdk.isEnum()
+        || Throwable.class.isAssignableFrom(ofJdk)
+        || Permission.class.isAssignableFrom(ofJdk)
         || CLASSES.contains(name)
         || (PACKAGES.contains(ofJdk.getPackageName()) && !EXCEPTIONS.contains(name));
   }
 
-  private static boolean mayBeNative(Class<?> own) {
+  private static Optional<String> nativeCode(Class<?> own) {
     try {
       return Stream.of(own.getDeclaredMethods())
-          .anyMatch(method -> Modifier.isNative(method.getModifiers()));
-    } catch (LinkageError namesAMissingClass) {
-      return true;
+          .filter(method -> Modifier.isNative(method.getModifiers()))
+          .findAny()
+          .map(any -> "the native code of " + own.getName());
+    } catch (LinkageError e) {
+      return Optional.of(own.getName() + ", which cannot be searched for native code: " + e);
     }
   }
 }

@@ -30,7 +30,7 @@ public final class JvmState {
   private final WatchedProperties properties = WatchedProperties.install();
   private final String zone = System.getProperty("user.timezone");
   private final Map<String, Object> settings = settings();
-  private final Set<Thread> threads = Thread.getAllStackTraces().keySet();
+  private Set<Thread> threads = Set.of();
 
   private JvmState() {}
 
@@ -39,6 +39,13 @@ public final class JvmState {
     // A sandbox shows each job's jar under the same path, by which the JDK would cache it.
     URLConnection.setDefaultUseCaches("jar", false);
     return new JvmState();
+  }
+
+  /**
+   * Notes the threads before a job. A built-in job may have left some, which run no user's code.
+   */
+  public void beforeJob() {
+    threads = Thread.getAllStackTraces().keySet();
   }
 
   private static Map<String, Object> settings() {

@@ -33,17 +33,20 @@ public final class LoadedJob {
   }
 
   /**
-   * Loads the job that has this jar, or none.
+   * Loads the job that has this jar, or none. Empty if the job needs a new JVM.
    *
    * @param onClassPath whether a job without a jar sees the JVM's whole class path
    */
-  public static LoadedJob of(Optional<Path> jar, boolean onClassPath) {
+  public static Optional<LoadedJob> of(Optional<Path> jar, boolean onClassPath) {
     if (jar.isEmpty() && onClassPath) {
-      return new LoadedJob(LoadedJob.class.getClassLoader());
+      return Optional.of(new LoadedJob(LoadedJob.class.getClassLoader()));
     }
     JobClassLoader loader = JobClassLoader.of(jar);
+    if (SystemClassPath.isTooLateFor(loader)) {
+      return Optional.empty();
+    }
     jar.ifPresent(file -> SystemClassPath.offer(file, loader));
-    return new LoadedJob(loader);
+    return Optional.of(new LoadedJob(loader));
   }
 
   private Thread newThread(Runnable work) {

@@ -13,6 +13,8 @@ import java.net.URLConnection;
 import java.net.URLStreamHandler;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -30,11 +32,13 @@ public final class SystemClassPath {
 
   private static final AtomicReference<Offer> OFFER = new AtomicReference<>();
   private static volatile boolean taken;
+  private static volatile boolean listening;
+
+  /** The JDK looks for many of its providers only once, and keeps what it has found. */
+  private static final Set<String> PROVIDERS_SOUGHT = ConcurrentHashMap.newKeySet();
 
   /** The last entry. */
   private static final class Listener extends URLStreamHandler {
-    static final boolean IS_INSTALLED = install();
-
     private static boolean install() {
       ClassLoader system = ClassLoader.getSystemClassLoader();
       try {
@@ -50,13 +54,13 @@ public final class SystemClassPath {
 
     @Override
     protected URLConnection openConnection(URL asked) throws IOException {
+      String name = URI.create(asked.getPath()).getPath().substring(1); // the loader has escaped it
+      if (name.startsWith("META-INF/services/java")) {
+        PROVIDERS_SOUGHT.add(name);
+      }
       Offer offer = OFFER.get();
-      if (offer != null && !taken) {
-        // The loader has escaped the name.
-        String name = URI.create(asked.getPath()).getPath().substring(1);
-        if (offer.files().findResource(name) != null) {
-          take(offer);
-        }
+      if (offer != null && !taken && offer.files().findResource(name) != null) {
+        take(offer);
       }
       throw new FileNotFoundException(asked.getPath());
     }
@@ -70,11 +74,21 @@ public final class SystemClassPath {
     mention(entry);
   }
 
+  /** Adds the last entry. To be called once, before any job runs. */
+  public static void listen() {
+    listening = Listener.install();
+  }
+
+  /** Whether these files have a provider for which the JDK has already looked in vain. */
+  static boolean isTooLateFor(URLClassLoader files) {
+    return PROVIDERS_SOUGHT.stream().anyMatch(name -> files.findResource(name) != null);
+  }
+
   static void offer(Path jar, URLClassLoader files) {
     Offer offer = new Offer(jar, files, System.getProperty(PROPERTY));
     OFFER.set(offer);
     mention(jar);
-    if (!Listener.IS_INSTALLED) {
+    if (!listening) {
       take(offer);
     }
   }

@@ -28,6 +28,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.spi.FileTypeDetector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -80,11 +81,15 @@ class ReusedJvmTest {
     runner.close();
   }
 
-  private Path jar(String id) throws IOException {
+  private Path jar(String id, String leave) throws IOException {
     Path jar = Files.createDirectory(top.resolve("jars-" + jobs)).resolve("job.jar");
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
       out.putNextEntry(new JarEntry("of-the-job"));
       out.write(id.getBytes(StandardCharsets.UTF_8));
+      if (leave.equals("provider")) {
+        out.putNextEntry(new JarEntry("META-INF/services/" + FileTypeDetector.class.getName()));
+        out.write(Leaves.Detector.class.getName().getBytes(StandardCharsets.UTF_8));
+      }
       for (Class<?> type : Leaves.class.getNestMembers()) {
         String file = type.getName().replace('.', '/') + ".class";
         out.putNextEntry(new JarEntry(file));
@@ -112,7 +117,7 @@ class ReusedJvmTest {
             like.head(),
             List.of(),
             like.folder(),
-            Optional.of(jar(id)));
+            Optional.of(jar(id, leave)));
     Map<String, Long> counters = SplitRun.await(runner.map(task, progress -> {})).counters();
     assertThat(counters).as(leave).containsKey(id + " 0 null null en_US UTC main 3");
     runner.endJob(id);
@@ -166,6 +171,13 @@ class ReusedJvmTest {
     assertThat(run(ADMINISTRATOR, "system resource"))
         .containsEntry("process", first)
         .containsKey("system: x-0000000000000002");
+  }
+
+  @Test
+  void aJobGetsItsProviderAlthoughAnEarlierJobHasLookedForOne() throws Exception {
+    assertThat(run(ADMINISTRATOR, "search for providers")).containsKey("type null");
+    assertThat(run(ADMINISTRATOR, "provider")).containsKey("type text/x-own");
+    assertThat(run(ADMINISTRATOR, "search for providers")).containsKey("type null");
   }
 
   /** Each sandbox numbers its processes alone, so its folder tells it from the others. */
