@@ -17,9 +17,14 @@ final class StatusContract {
 
   private StatusContract() {}
 
-  /** The list of nodes, which is all that there is at the top. */
+  /** The list of nodes. Beside it is only the cluster version, if a node has told that. */
   static JsonNode nodes(JsonNode status) {
-    assertKeys(status, "nodes");
+    if (status.findValues("reachable").stream().anyMatch(JsonNode::booleanValue)) {
+      assertKeys(status, "nodes", "clusterVersion");
+      assertKeys(status.path("clusterVersion"), "version", "waitsFor");
+    } else {
+      assertKeys(status, "nodes");
+    }
     assertThat(status.path("nodes").isArray()).isTrue();
     return status.path("nodes");
   }

@@ -1,6 +1,5 @@
 package dev.troupe.replicated;
 
-
 import dev.troupe.journal.CartProjections;
 import dev.troupe.journal.SlicesContract;
 import java.nio.file.Path;

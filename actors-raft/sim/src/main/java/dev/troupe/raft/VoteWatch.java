@@ -32,7 +32,7 @@ final class VoteWatch {
         .filter(one -> !isKept(one.getValue(), state(one.getKey())))
         .map(
             one ->
-                "%s has forgotten its vote for %s in term %d"
+                "%s has forgotten its vote for %s in term %s"
                     .formatted(one.getKey(), one.getValue().candidate(), one.getValue().term()))
         .findFirst();
   }

@@ -50,7 +50,7 @@ class TemplateTest {
 
   /** With every key set, as if each # before one had been removed. */
   private static Config allSet() throws IOException {
-    return ConfigFactory.parseString(template().replaceAll("(?m)^( *)#(?=[a-z])", "$1"));
+    return ConfigFactory.parseString(template().replaceAll("(?m)^( *)#(?=[a-z])", "$1")).resolve();
   }
 
   static Stream<String> sections() {
