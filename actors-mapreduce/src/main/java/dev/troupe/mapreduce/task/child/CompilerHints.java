@@ -6,9 +6,16 @@ import java.util.stream.Stream;
 /**
  * Keeps the JIT compiler from making one method of a mapper, the sorter and a combiner. It would
  * compile all of that again whenever a rare branch is first taken, which doubles its work in a new
- * JVM. The job's own code is compiled as anywhere else.
+ * JVM.
  */
 final class CompilerHints {
+
+  /**
+   * Each job brings new classes, so the compiler does the loops that call them again. These limits
+   * halve that work, which is else up to half of a pipeline's processor time in this JVM.
+   */
+  private static final List<String> LESS_INLINING =
+      List.of("-XX:FreqInlineSize=120", "-XX:InlineSmallCode=800");
 
   static final List<String> NOT_INLINED =
       Stream.of(
@@ -63,8 +70,8 @@ final class CompilerHints {
 
   static List<String> options() {
     Stream<String> methods = Stream.concat(NOT_INLINED.stream(), NOT_INLINED_OF_PARQUET.stream());
-    return Stream.concat(Stream.of("quiet"), methods.map("dontinline,"::concat))
-        .map("-XX:CompileCommand="::concat)
+    Stream<String> commands = Stream.concat(Stream.of("quiet"), methods.map("dontinline,"::concat));
+    return Stream.concat(LESS_INLINING.stream(), commands.map("-XX:CompileCommand="::concat))
         .toList();
   }
 }
