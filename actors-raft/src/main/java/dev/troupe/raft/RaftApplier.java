@@ -151,7 +151,8 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
             ? Optional.of(new Checkpoints((DiskStateMachine) machine, files))
             : Optional.empty();
     this.prefetch = new Prefetch(machine, context.getLog());
-    this.sessions = new SessionTable(SessionLimits.of(setup.settings().sessions()));
+    this.sessions =
+        new SessionTable(SessionLimits.of(setup.settings().sessions()), machine.hasHugeReplies());
     this.restorer = new StateRestorer(setup, machine, sessions, onDisk);
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
     this.diskJobs = DiskJobs.of(context.getSystem());

@@ -24,6 +24,7 @@ final class Session {
 
   private final long id;
   private final String name;
+  private final boolean discountsHuge;
   private long lastUsed;
   private long lastSequence;
   private long acknowledged;
@@ -33,7 +34,11 @@ final class Session {
   private int to;
   private long bytes;
 
-  Session(long id, String name, long now) {
+  /**
+   * @param discountsHuge as {@link StateMachine#hasHugeReplies}
+   */
+  Session(long id, String name, long now, boolean discountsHuge) {
+    this.discountsHuge = discountsHuge;
     this.id = id;
     this.name = name;
     this.lastUsed = now;
@@ -98,8 +103,9 @@ final class Session {
     bytes += cost(reply);
   }
 
-  private static long cost(byte[] reply) {
-    return REPLY_OVERHEAD + (reply.length > HUGE_BYTES ? HUGE_BYTES / 2 : reply.length);
+  private long cost(byte[] reply) {
+    return REPLY_OVERHEAD
+        + (discountsHuge && reply.length > HUGE_BYTES ? HUGE_BYTES / 2 : reply.length);
   }
 
   void acknowledge(long upTo) {
@@ -148,7 +154,7 @@ final class Session {
   }
 
   Session copy() {
-    Session copy = new Session(id, name, lastUsed);
+    Session copy = new Session(id, name, lastUsed, discountsHuge);
     copy.lastSequence = lastSequence;
     copy.acknowledged = acknowledged;
     copy.numbers = Arrays.copyOfRange(numbers, from, to);
@@ -172,8 +178,8 @@ final class Session {
     }
   }
 
-  static Session readFrom(DataInput in) throws IOException {
-    Session session = new Session(in.readLong(), in.readUTF(), in.readLong());
+  static Session readFrom(DataInput in, boolean discountsHuge) throws IOException {
+    Session session = new Session(in.readLong(), in.readUTF(), in.readLong(), discountsHuge);
     session.lastSequence = in.readLong();
     session.acknowledged = in.readLong();
     long lastSequence = session.lastSequence;

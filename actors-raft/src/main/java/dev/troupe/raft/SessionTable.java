@@ -35,6 +35,7 @@ final class SessionTable {
   /** Before the number of sessions in a snapshot; older snapshots have no limits. */
   private static final int WITH_LIMITS = -1;
 
+  private final boolean discountsHuge;
   private SessionLimits limits;
 
   /** In the order of last use, the one not used for the longest time first. */
@@ -43,10 +44,16 @@ final class SessionTable {
   private final Map<String, Long> byName = new HashMap<>();
   private long bytes;
 
+  SessionTable(SessionLimits limits) {
+    this(limits, false);
+  }
+
   /**
    * @param limits that hold until the log says otherwise
+   * @param discountsHuge as {@link StateMachine#hasHugeReplies}
    */
-  SessionTable(SessionLimits limits) {
+  SessionTable(SessionLimits limits, boolean discountsHuge) {
+    this.discountsHuge = discountsHuge;
     this.limits = limits;
   }
 
@@ -87,7 +94,7 @@ final class SessionTable {
     if (resumeOnly) {
       return Result.of(Outcome.NO_SUCH_SESSION);
     }
-    byId.put(index, new Session(index, name, now));
+    byId.put(index, new Session(index, name, now, discountsHuge));
     byName.put(name, index);
     shrink();
     return opened(new SessionOpened(index, false, 0));
@@ -204,7 +211,7 @@ final class SessionTable {
   }
 
   SessionTable copy() {
-    SessionTable copy = new SessionTable(limits);
+    SessionTable copy = new SessionTable(limits, discountsHuge);
     capture().sessions().forEach(session -> copy.byId.put(session.id(), session));
     copy.byName.putAll(byName);
     copy.bytes = bytes;
@@ -231,7 +238,7 @@ final class SessionTable {
       count = in.readInt();
     }
     for (int i = 0; i < count; i++) {
-      Session session = Session.readFrom(in);
+      Session session = Session.readFrom(in, discountsHuge);
       byId.put(session.id(), session);
       byName.put(session.name(), session.id());
       bytes += session.bytes();

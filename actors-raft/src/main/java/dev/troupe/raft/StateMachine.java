@@ -107,6 +107,15 @@ public interface StateMachine {
   }
 
   /**
+   * True if sessions count a huge reply as less than its size. That decides which sessions live on,
+   * and release 0.5 counts it whole. So the machine must give none before the cluster version 0.6.
+   */
+  @InternalApi
+  default boolean hasHugeReplies() {
+    return false;
+  }
+
+  /**
    * These commands, or queries, come next, in this order and by themselves: a machine with much
    * state may read from memory now what they need, all at once. Must change nothing that can be
    * seen. May be left out at any time; what it throws is logged and has no other effect.

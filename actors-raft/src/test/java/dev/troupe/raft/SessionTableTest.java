@@ -60,6 +60,21 @@ class SessionTableTest {
     assertThat(AppendMachine.text(result.reply())).isEqualTo(reply);
   }
 
+  /** A member of release 0.5 must keep the same sessions. */
+  @Test
+  void aHugeReplyCountsWholeUnlessTheMachineAsksOtherwise() {
+    byte[] huge = new byte[57 << 20];
+    for (boolean discounts : List.of(false, true)) {
+      table = new SessionTable(new SessionLimits(TIMEOUT.toMillis(), 100, 50 << 20), discounts);
+      open(5, 0, "other");
+      open(6, 0, "large");
+      table.execute(command(6, 1, 0, 0), () -> huge);
+
+      assertThat(execute(5, 1, 0).outcome())
+          .isEqualTo(discounts ? Outcome.REPLY : Outcome.SESSION_EXPIRED);
+    }
+  }
+
   // ---- opening
 
   @Test

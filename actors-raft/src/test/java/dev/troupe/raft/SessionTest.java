@@ -22,14 +22,14 @@ class SessionTest {
   }
 
   private static Session session() {
-    return new Session(7, "c", 0);
+    return new Session(7, "c", 0, false);
   }
 
   private static Session rewritten(Session session) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     session.writeTo(new DataOutputStream(bytes));
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
-    Session read = Session.readFrom(in);
+    Session read = Session.readFrom(in, false);
     assertThat(in.read()).as("nothing is left").isEqualTo(-1);
     return read;
   }

@@ -193,6 +193,11 @@ final class ShardMachine implements StateMachine {
   }
 
   @Override
+  public boolean hasHugeReplies() {
+    return true;
+  }
+
+  @Override
   public boolean mayTakeLong(byte[] command) {
     if (!Wire.isMessage(command)) {
       return keys.mayTakeLong(command);

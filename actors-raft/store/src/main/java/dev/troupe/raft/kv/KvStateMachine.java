@@ -190,6 +190,12 @@ public final class KvStateMachine implements StateMachine {
 
   @Override
   @InternalApi
+  public boolean hasHugeReplies() {
+    return true;
+  }
+
+  @Override
+  @InternalApi
   public boolean mayTakeLong(byte[] command) {
     KvOp op = command.length < 2 ? null : KvCommand.op(command);
     if (op == null) {
