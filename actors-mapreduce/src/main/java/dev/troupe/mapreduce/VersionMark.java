@@ -53,7 +53,7 @@ public final class VersionMark {
 
   private static final String USERS = "(" + USERS_NEED_UPGRADE + ") ";
 
-  /** Stands before the output of a job that changes a table, so that release 0.5 refuses it too. */
+  /** Stands before the output of a job that writes a table, so that release 0.5 refuses it too. */
   private static final String UPKEEP = "(" + JobFormat.TABLES_NEED_UPGRADE + ") ";
 
   private VersionMark() {}
@@ -65,13 +65,13 @@ public final class VersionMark {
 
   /** An older registry would run a user's job with all rights. */
   static JobSpec addIfNeeded(String job, JobSpec spec) {
-    return JobOwner.of(job).isPresent() && !JobFormatRules.needsTables(spec)
+    return JobOwner.of(job).isPresent() && !isTooNewForLastRelease(spec)
         ? spec.withOutputFolder(USERS + spec.outputFolder())
         : addIfNeeded(spec);
   }
 
   static JobSpec addIfNeeded(JobSpec spec) {
-    if (JobFormatRules.needsTables(spec)) {
+    if (isTooNewForLastRelease(spec)) {
       return spec.withOutputFolder(UPKEEP + spec.outputFolder());
     } else if (ChainJob.is(spec) || JobKey.of(spec).isPresent()) {
       return spec.withOutputFolder(BACKGROUND + spec.outputFolder());
@@ -85,6 +85,10 @@ public final class VersionMark {
     return JobFormatRules.needsCurrent(spec)
         ? spec.withInputs(Stream.concat(Stream.of(PATH), spec.inputs().stream()).toList())
         : spec;
+  }
+
+  private static boolean isTooNewForLastRelease(JobSpec spec) {
+    return JobFormatRules.needsTables(spec) || JobFormatRules.notesTypes(spec);
   }
 
   /** An older registry's refusal of a stage, without its words about a wrong path. */

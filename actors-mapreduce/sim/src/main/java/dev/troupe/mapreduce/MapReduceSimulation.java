@@ -126,9 +126,6 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
         world.sim.traceTo(trace);
       }
       Run run = new Run(world);
-      if (seed % 3 == 0) {
-        upgradeLate(run);
-      }
       trouble(run);
       quiet(run);
       Counts tables = new TableRuns(world, OWNERS, run.damage).play();
@@ -142,13 +139,6 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
   private static Duration duration(RandomGenerator random) {
     long longest = random.nextInt(15) == 0 ? 6_000 : 250;
     return Duration.ofMillis(random.nextLong(1, longest));
-  }
-
-  /** In one run of three the last worker is one of release 0.2 for most of the time. */
-  private static void upgradeLate(Run run) {
-    String last = run.world.workers().get(run.world.workers().size() - 1);
-    run.world.makeOld(last);
-    run.sim.schedule(FAULTS.multipliedBy(3).dividedBy(4), () -> run.world.upgrade(last));
   }
 
   /** The usual faults are those of the usual number of nodes; these strike as often at the rest. */

@@ -7,7 +7,6 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.InProcessRunner;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
@@ -28,7 +27,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -110,7 +111,11 @@ final class MapReduceWorld implements AutoCloseable {
 
   private final List<String> workers;
   private final Path disks;
-  private final Map<String, Integer> old = new TreeMap<>();
+  private final Set<String> old = new TreeSet<>();
+
+  /** Whether the operator holds the cluster version at 0.5. */
+  boolean holdsVersion;
+
   private final Map<String, String> ownSettings = new TreeMap<>();
   private BiFunction<String, RandomGenerator, Duration> durations =
       (node, random) -> Duration.ofMillis(random.nextLong(1, 400));
@@ -130,7 +135,7 @@ final class MapReduceWorld implements AutoCloseable {
             seed, SimSettings.defaults().withNodeConfig(DISK + settings).withReplayHint(replay));
     this.store =
         new FileStore(this.workers, CHUNK, () -> SimClock.WALL_START_MILLIS + sim.now().toMillis());
-    this.watch = new MessageWatch(sim, node -> old.getOrDefault(node, JobFormat.CURRENT) == 0);
+    this.watch = new MessageWatch(sim);
     this.workers.forEach(node -> sim.node(node, this::worker));
     owners.forEach(owner -> sim.node(owner, this::owner));
   }
@@ -152,14 +157,9 @@ final class MapReduceWorld implements AutoCloseable {
     delays = by;
   }
 
-  /** Before the run begins: the node's worker is one of release 0.2, until it is upgraded. */
+  /** Before the run begins: the node's worker is one of release 0.5, until it is upgraded. */
   void makeOld(String node) {
-    makeOld(node, 0);
-  }
-
-  /** Has the node run the release whose workers report this format. */
-  void makeOld(String node, int format) {
-    old.put(node, format);
+    old.add(node);
   }
 
   void upgrade(String node) {
@@ -201,9 +201,7 @@ final class MapReduceWorld implements AutoCloseable {
               MapReduceSettings.of(own.withFallback(system.settings().config()));
           SimulatedNetwork clock = new SimulatedNetwork(world);
           Network network =
-              old.containsKey(world.nodeName())
-                  ? new OldWorker(watch.over(clock), old.get(world.nodeName()))
-                  : watch.over(clock);
+              old.contains(world.nodeName()) ? new OldWorker(watch.over(clock)) : watch.over(clock);
           WorkerDisk disk = new WorkerDisk(world.files());
           JobFiles files =
               new SimulatedJobFiles(sim, store, trouble, world.random(), node, io, disk, users);
@@ -362,8 +360,11 @@ final class MapReduceWorld implements AutoCloseable {
     delete(disks);
   }
 
-  /** Stands for the cluster version, which rises with the last worker. */
+  /** Stands for the cluster version, which rises with the last worker unless it is held. */
   private Optional<String> refusalOfNewJobs() {
-    return old.keySet().stream().findFirst().map(node -> node + " runs an older Troupe");
+    return old.stream()
+        .findFirst()
+        .map(node -> node + " runs an older Troupe")
+        .or(() -> Optional.of("it is held").filter(why -> holdsVersion));
   }
 }

@@ -20,21 +20,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Sees all that is sent, checks it, and counts by it what the participants had to do. */
 final class MessageWatch {
 
   private final Sim sim;
-  private final Predicate<String> isOld;
   private final Set<List<Object>> fetched = new HashSet<>();
   private final Map<String, Set<AttemptId>> runsOn = new HashMap<>();
   private final Map<String, Set<AttemptId>> begun = new HashMap<>();
   private final Set<String> committed = new HashSet<>();
   private final Map<String, Integer> lives = new HashMap<>();
   private final Set<ReadOutput> read = new HashSet<>();
-  private final Map<String, Long> workerLives = new HashMap<>();
   private long attempts;
   private long again;
   private long doneAgain;
@@ -42,19 +39,14 @@ final class MessageWatch {
   private long recovered;
   private long readAgain;
   private long missing;
-  private long oldFormat;
   private long early;
   private long inPlace;
   private long linked;
   private long shuffled;
   private long declined;
 
-  /**
-   * @param isOld whether a node runs release 0.2
-   */
-  MessageWatch(Sim sim, Predicate<String> isOld) {
+  MessageWatch(Sim sim) {
     this.sim = sim;
-    this.isOld = isOld;
   }
 
   /** A node's network, seen from here. */
@@ -68,9 +60,6 @@ final class MessageWatch {
   }
 
   private void check(String to, KryoMessage message) {
-    if (isOld.test(to) && !OldWorker.understands(message)) {
-      sim.found(Rule.OLD_WORKERS, to + " is sent " + message);
-    }
     boolean lengths =
         (message instanceof WorkerReport report
                 && report.current().stream().anyMatch(attempt -> attempt.lengths().length > 0))
@@ -95,7 +84,6 @@ final class MessageWatch {
   private void sent(String to, KryoMessage message) {
     if (message instanceof RunMap || message instanceof RunReduce) {
       begins(((Order) message).attempt());
-      oldFormat += ((Order) message).isCurrent() ? 0 : 1;
     } else if (message instanceof Settle settle && settle.committed()) {
       committed.add(task(settle.attempt()));
     } else if (message instanceof WorkerReport report) {
@@ -105,7 +93,6 @@ final class MessageWatch {
           .forEach(attempt -> running.add(attempt.id()));
       runsOn.put(report.worker().node(), running);
       missing += report.current().stream().filter(attempt -> !attempt.missing().isEmpty()).count();
-      workerLives.put(report.worker().node(), report.life());
       declined += report.declined().size();
     } else if (message instanceof OutputsAt news) {
       early += news.all() ? 0 : 1;
@@ -137,11 +124,6 @@ final class MessageWatch {
     lives.put(attempt.job(), Math.max(life, last));
   }
 
-  /** Of the node's worker, as it has last reported. */
-  long life(String node) {
-    return workerLives.get(node);
-  }
-
   /** How many different requests reduce tasks have sent to nodes. */
   int fetches() {
     return fetched.size() + read.size();
@@ -161,7 +143,6 @@ final class MessageWatch {
         .with("coordinators recovered", recovered)
         .with("fetches repeated", readAgain)
         .with("outputs missed", missing)
-        .with("attempts in the old format", oldFormat)
         .with("fetches while map tasks run", early)
         .with("outputs read in place", inPlace)
         .with("outputs offered for links", linked)

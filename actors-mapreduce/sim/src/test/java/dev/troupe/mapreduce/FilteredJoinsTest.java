@@ -10,7 +10,6 @@ import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.pipeline.Table;
 import dev.troupe.mapreduce.pipeline.join.FilteredJoin;
 import dev.troupe.mapreduce.task.ChainRun;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.testkit.sim.UsualFaults;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -105,7 +104,7 @@ class FilteredJoinsTest {
   @Test
   void workersOfTheLastReleaseRunTheJoinWhole() throws InterruptedException {
     try (MapReduceWorld world = world(1)) {
-      world.workers().forEach(node -> world.makeOld(node, JobFormat.PIPELINES));
+      world.workers().forEach(world::makeOld);
       run(world, "never");
 
       assertThat(run(world, "always").counters()).doesNotContainKey(FilteredJoin.DROPPED);

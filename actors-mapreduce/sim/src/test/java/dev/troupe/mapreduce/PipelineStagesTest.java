@@ -28,9 +28,8 @@ class PipelineStagesTest {
 
   @TempDir Path disks;
 
-  private OneOwner world(String... ofLastRelease) {
+  private OneOwner world() {
     OneOwner jobs = new OneOwner(disks, "PipelineStagesTest");
-    List.of(ofLastRelease).forEach(node -> jobs.world.makeOld(node, JobFormat.CURRENT));
     jobs.putText("/text", 1_000);
     jobs.world.store.put(JAR, new byte[] {1});
     jobs.world.sim.runFor(Duration.ofSeconds(1));
@@ -104,17 +103,9 @@ class PipelineStagesTest {
   }
 
   @Test
-  void aWorkerOfTheLastReleaseGetsNoTask() {
-    try (OneOwner jobs = world("n2", "n3")) {
-      run(jobs, 1);
-      assertThat(folders(jobs)).extracting(Path::getParent).containsOnly(jobs.world.disk("n1"));
-    }
-  }
-
-  @Test
   void aStageWithNewOperatorsIsRefusedUntilTheClusterVersionRises() {
     try (OneOwner jobs = new OneOwner(disks, "PipelineStagesTest")) {
-      List.of("n2", "n3").forEach(node -> jobs.world.makeOld(node, JobFormat.PIPELINES));
+      List.of("n2", "n3").forEach(jobs.world::makeOld);
       jobs.putText("/text", 1_000);
       jobs.world.store.put(JAR, new byte[] {1});
       jobs.world.sim.runFor(Duration.ofSeconds(1));

@@ -2,17 +2,14 @@ package dev.troupe.mapreduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
-import dev.troupe.net.sim.SimulatedNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,32 +117,6 @@ class SchedulingTest {
       JobStatus end = jobs.awaitEnd("job", LIMIT);
       assertThat(end.phase()).isEqualTo(JobPhase.DONE);
       assertThat(mapsRun(jobs)).isGreaterThan(maps + maps / 5);
-    }
-  }
-
-  /** Such a coordinator does not see them, so nobody would ever settle them. */
-  @Test
-  void aWorkerStopsItsAttemptsWhenACoordinatorOfTheLastReleaseAnswers() {
-    try (OneOwner jobs = world()) {
-      jobs.world.withDurations(random -> Duration.ofSeconds(5));
-      submit(jobs, "job");
-      jobs.world.sim.runFor(Duration.ofSeconds(1));
-      jobs.world.sim.node("n1").crash();
-      Path attempts = jobs.world.disk("n2").resolve("job").resolve("attempts");
-      assertThat(MapReduceWorld.inside(attempts)).isNotEmpty();
-
-      long life = jobs.world.watch.life("n2");
-      jobs.world.sim.node(
-          "old",
-          node -> {
-            new SimulatedNetwork(node)
-                .send(
-                    SimulatedNetwork.address("n2", MapReduceActors.WORKER),
-                    new ReportSeen(life, 1, List.of("job")));
-            return Behaviors.empty();
-          });
-      jobs.world.sim.runFor(Duration.ofSeconds(1));
-      assertThat(MapReduceWorld.inside(attempts)).isEmpty();
     }
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.JobKey;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
@@ -118,8 +117,7 @@ class UsersJobsTest {
   @Test
   void onlyWorkersWithASandboxGetTheTasks() {
     jobs.world.noSandbox.put("n2", "bwrap is missing");
-    jobs.world.makeOld("n3", JobFormat.CURRENT);
-    jobs.world.restartWith("n3", "");
+    jobs.world.noSandbox.put("n3", "bwrap is missing");
     jobs.world.sim.runFor(REPORTS);
     String job = submit("ann", "a", "/large");
     jobs.world.sim.runFor(REPORTS);

@@ -121,7 +121,7 @@ public final class Coordinator
     this.setup = setup;
   }
 
-  /** A coordinator of release 0.2 that takes over must not meet events that it would misread. */
+  /** The events of each format have a journal of their own. */
   private static String persistenceId(Setup setup) {
     String format = setup.isCurrent() ? "-format-" + setup.format() : "";
     return "mapreduce-coordinator-" + setup.number() + format;

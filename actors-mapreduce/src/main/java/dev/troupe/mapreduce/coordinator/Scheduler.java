@@ -126,9 +126,8 @@ final class Scheduler {
 
   /** Takes what a worker tells of itself. Its attempts are read later, with those of others. */
   void take(WorkerReport report) {
-    boolean tooOld = report.format() < setup.leastWorkerFormat();
     long now = now();
-    if (tooOld || !workers.take(report, now)) {
+    if (!workers.take(report, now)) {
       return;
     }
     slots.take(report);

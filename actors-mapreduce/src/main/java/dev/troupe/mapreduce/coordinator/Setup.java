@@ -6,7 +6,6 @@ import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -21,7 +20,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param number of the coordinator; it names its journal, which its next job uses again
  * @param job the job's id
  * @param splits one for each map task
- * @param format of its journal and orders: {@link JobFormat#CURRENT}, or 0 for that of fd3f04f6
+ * @param format of its journal and orders: {@link JobFormat#CURRENT}, or 0 for that of release 0.2
  * @param acceptedMillis time of day at which the job was accepted
  * @param registry is told regularly how the job stands, the last time again and again
  * @param attempts is told of each attempt that begins or ends
@@ -45,10 +44,5 @@ public record Setup(
 
   boolean isCurrent() {
     return format == JobFormat.CURRENT;
-  }
-
-  int leastWorkerFormat() {
-
-    return JobFormatRules.needsNewest(spec) ? JobFormat.PIPELINES : format;
   }
 }

@@ -1,13 +1,9 @@
 package dev.troupe.mapreduce.registry;
 
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
-import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.files.InputNotes;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -20,8 +16,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.apache.pekko.annotation.InternalApi;
@@ -36,91 +30,33 @@ public final class AcceptedJobs {
   /** Of all that run or wait: less than the serializer takes as one snapshot. */
   static final long MOST_BYTES_OF_ALL = 32 << 20;
 
-  /** What release 0.2 allows. */
-  private static final int MOST_PLAIN_SPLITS = 20_000;
-
-  private static final long MOST_PLAIN_BYTES = 4 << 20;
-
-  /** The format of release 0.2 keeps a length for each map task and reduce task. */
-  private static final long MOST_LENGTHS = 1_000_000;
-
-  /**
-   * All that a coordinator of release 0.2 sees of a job in the current format. So it fails the job
-   * with these words. It would otherwise add parts made by its release's rules to the finished
-   * ones.
-   */
-  private static final List<Split> FOR_OLD_COORDINATORS =
-      List.of(new Split(VersionMark.PATH, 0, 1, 1));
-
-  /** Stands for the reducer of a map-only job, which is stored as if it had one reduce task. */
+  /** Releases 0.3 to 0.5 have stored a map-only job with this reducer, and one reduce task. */
   private static final String NO_REDUCER = "(map-only)";
 
   private AcceptedJobs() {}
 
-  /**
-   * A job gets the format of release 0.2 only if it can, and some worker knows no other.
-   *
-   * @param allCurrent whether no worker was of release 0.2 when the job was planned
-   */
-  static JobAccepted of(
-      String job, JobSpec spec, List<Split> splits, long millis, boolean allCurrent) {
-    boolean newest = JobFormatRules.needsNewest(spec) || JobOwner.of(job).isPresent();
-    if (allCurrent
-        || newest
-        || JobFormatRules.needsCurrent(spec)
-        || splits.size() > MOST_PLAIN_SPLITS
-        || bytes(splits) > MOST_PLAIN_BYTES
-        || (long) splits.size() * spec.reducers() > MOST_LENGTHS) {
-      // An old coordinator would commit a job without reduce tasks before it looks at a split.
-      JobSpec stored = spec.isMapOnly() ? withReducers(spec, NO_REDUCER, 1) : spec;
-      return new JobAccepted(
-          job,
-          newest ? needingUpgrade(stored) : stored,
-          FOR_OLD_COORDINATORS,
-          millis,
-          newest ? JobFormat.PIPELINES : JobFormat.CURRENT,
-          pack(splits));
-    }
-    return new JobAccepted(job, InputNotes.notedAsFormer(spec), splits, millis);
-  }
-
-  /** A registry of release 0.4 that takes over fails a chain, as it does a pipeline's stage. */
-  static JobAccepted ofChain(String chain, JobSpec spec, long millis) {
-    JobSpec stored = needingUpgrade(withReducers(spec, NO_REDUCER, 1));
-    return new JobAccepted(
-        chain,
-        stored,
-        FOR_OLD_COORDINATORS,
-        millis,
-        JobFormat.PIPELINES,
-        pack(FOR_OLD_COORDINATORS));
-  }
-
-  /** Workers refuse an order for such a job unless it is in the current format. */
-  private static JobSpec needingUpgrade(JobSpec job) {
-    Map<String, String> parameters = new TreeMap<>(job.parameters());
-    parameters.put(JobFormat.NEEDS, String.valueOf(JobFormat.PIPELINES));
-    return job.withParameters(parameters);
+  static JobAccepted of(String job, JobSpec spec, List<Split> splits, long millis) {
+    return new JobAccepted(job, spec, List.of(), millis, JobFormat.CURRENT, pack(splits));
   }
 
   /** The job as it is to run. */
   static JobSpec spec(JobAccepted job) {
     JobSpec stored = job.spec();
-    return stored.reducer().equals(NO_REDUCER) ? withReducers(stored, "", 0) : stored;
+    return stored.reducer().equals(NO_REDUCER) ? mapOnly(stored) : stored;
   }
 
-  private static JobSpec withReducers(JobSpec job, String reducer, int reducers) {
+  private static JobSpec mapOnly(JobSpec job) {
     return new JobSpec(
         job.name(),
         job.mapper(),
-        reducer,
+        "",
         job.combiner(),
         job.partitioner(),
         job.input(),
         job.output(),
         job.inputs(),
         job.outputFolder(),
-        reducers,
+        0,
         job.splitBytes(),
         job.parameters(),
         job.jar(),
@@ -213,7 +149,7 @@ public final class AcceptedJobs {
     return splits;
   }
 
-  /** Behind all else, where release 0.3 stops reading. */
+  /** Behind all else, where the splits of release 0.3 end. */
   private static void writeFileIds(List<Split> splits, DataOutputStream out) throws IOException {
     out.writeBoolean(true);
     long last = 0;

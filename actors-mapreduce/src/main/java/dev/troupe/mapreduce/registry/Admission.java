@@ -164,7 +164,7 @@ public final class Admission {
         || !JobPaths.isId(ChainJob.stepId(job, Integer.MAX_VALUE))) {
       return new Refuse(false, "a chain cannot have the id " + job);
     }
-    JobAccepted chain = AcceptedJobs.ofChain(job, spec, clock.wallMillis());
+    JobAccepted chain = AcceptedJobs.of(job, spec, List.of(), clock.wallMillis());
     return ifRoom(state, submit, chain);
   }
 
@@ -179,24 +179,23 @@ public final class Admission {
             .filter(user -> !onlyAsks)
             .flatMap(user -> OwnedJobRules.refusal(user, spec).or(workers::whyNoneHasSandbox));
     if (refusal.isPresent()) {
-      return CompletableFuture.completedFuture(new JobPlan(null, List.of(), false, refusal.get()));
+      return CompletableFuture.completedFuture(new JobPlan(null, List.of(), refusal.get()));
     }
-    InputPlan.Workers known = new InputPlan.Workers(workers.slots(), workers.anyIsOld());
+    int slots = workers.slots();
     try {
       JobFiles own = files.forJob(job);
       Function<JobSpec, CompletionStage<JobPlan>> plan =
           work ->
               ChainJob.is(work)
-                  ? charged(new JobPlan(work, List.of(), false, ""), own, ChainJob.folder(job))
-                  : JobPlan.of(job, work, own, limits, known)
+                  ? charged(new JobPlan(work, List.of(), ""), own, ChainJob.folder(job))
+                  : JobPlan.of(job, work, own, limits, slots)
                       .thenCompose(made -> charged(made, own, JobPaths.folder(job)));
       return JobKey.of(spec).isPresent()
           ? KeyedPlan.of(job, spec, done, own, plan)
           : plan.apply(spec);
     } catch (
         RuntimeException malformed) { // else its sender would restart the registry again and again
-      return CompletableFuture.completedFuture(
-          new JobPlan(null, List.of(), false, malformed.toString()));
+      return CompletableFuture.completedFuture(new JobPlan(null, List.of(), malformed.toString()));
     }
   }
 
@@ -244,8 +243,7 @@ public final class Admission {
     if (!plan.refusal().isEmpty()) {
       return new Refuse(false, plan.refusal());
     }
-    Optional<String> tooNew =
-        refusalOfNewJobs.get().filter(why -> JobFormatRules.needsTables(plan.spec()));
+    Optional<String> tooNew = refusalOfNewJobs.get().filter(why -> isTooNew(plan.spec()));
     if (tooNew.isPresent()) {
       return new Refuse(false, tooNew.get());
     }
@@ -257,9 +255,14 @@ public final class Admission {
       return decideChain(state, submit, plan.spec());
     }
     JobAccepted accepted =
-        AcceptedJobs.of(
-            submit.job(), plan.spec(), plan.splits(), clock.wallMillis(), !plan.anyWorkerOld());
+        AcceptedJobs.of(submit.job(), plan.spec(), plan.splits(), clock.wallMillis());
     return ifRoom(state, submit, accepted);
+  }
+
+  /** Release 0.5 opens the tables that new workers write, so those do not wait for the version. */
+  private boolean isTooNew(JobSpec job) {
+    return JobFormatRules.needsTables(job)
+        || (JobFormatRules.notesTypes(job) && workers.anyIsOld());
   }
 
   /** Deletes the jars and side files of a job that will not run. */

@@ -147,7 +147,7 @@ final class Drivers {
     int extra = isFirst ? FOR_FIRST_CHAINS : 0;
     List<WorkerReport> able =
         present().stream()
-            .filter(worker -> worker.format() >= JobFormat.PIPELINES && worker.slots() > 0)
+            .filter(worker -> worker.slots() > 0)
             .filter(worker -> worker.takesOwnerOf(chain.id()))
             .toList();
     // Only its driver finds out whether a chain's code needs the classes of this release.

@@ -28,35 +28,24 @@ import org.apache.pekko.Done;
  * The map tasks of one mapper.
  *
  * @param tasks for each a single split, or several whole files
- * @param packed whether a file was seen to be packed
  */
-record InputPlan(LoggedInput input, List<List<Split>> tasks, boolean packed) {
+record InputPlan(LoggedInput input, List<List<Split>> tasks) {
 
   InputListing listing() {
     return input.listing();
   }
 
-  /**
-   * What the planner knows of the workers.
-   *
-   * @param slots 0 if there is none
-   * @param anyOld whether one is of release 0.2, and neither shares a task among files nor unpacks
-   */
-  record Workers(int slots, boolean anyOld) {}
-
   /** Lists the input, and divides it into at most a few more tasks than {@code most}. */
-  static CompletionStage<InputPlan> of(JobSpec spec, JobFiles files, Workers workers, int most) {
+  static CompletionStage<InputPlan> of(JobSpec spec, JobFiles files, int slots, int most) {
     return LoggedInput.of(LogSource.of(files), spec)
         .thenCompose(input -> FolderSkipping.apply(spec, input, bytes -> orNone(files.read(bytes))))
         .thenCompose(
             input -> {
-              boolean share = FileList.isAllowed(spec) && files.knowsLists() && !workers.anyOld();
+              boolean share = FileList.isAllowed(spec) && files.knowsLists();
               SplitPlan plan =
-                  new SplitPlan(spec, input.listing().files(), Math.max(1, workers.slots()), share);
-              return plan.packed(
-                      path -> orNone(files.head(path, PackedFormat.HEAD)), workers.anyOld())
-                  .thenApply(
-                      packed -> new InputPlan(input, plan.tasks(packed, most), !packed.isEmpty()));
+                  new SplitPlan(spec, input.listing().files(), Math.max(1, slots), share);
+              return plan.packed(path -> orNone(files.head(path, PackedFormat.HEAD)))
+                  .thenApply(packed -> new InputPlan(input, plan.tasks(packed, most)));
             });
   }
 

@@ -3,23 +3,18 @@ package dev.troupe.mapreduce.registry;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.MapReduceSettings.Limits;
-import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.CommitWatch;
 import dev.troupe.mapreduce.commit.RereadInputs;
 import dev.troupe.mapreduce.storage.PinnedFiles;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
-import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -31,18 +26,17 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param spec the job as it is journaled, with what the planner has found; null if it is refused
  * @param splits one for each map task
- * @param anyWorkerOld whether it was planned so that workers of release 0.2 can take part
  * @param refusal why the job is not run; empty if it is
  */
 @InternalApi
-public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, String refusal) {
+public record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
 
   /** Letters of all paths: each task is told the whole job, in one message. */
   private static final int MOST_INPUT_NAMES = 500_000;
 
   /** Fails only if the file system does not answer. */
   static CompletionStage<JobPlan> of(
-      String job, JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
+      String job, JobSpec spec, JobFiles files, Limits limits, int slots) {
     Optional<String> mistake = mistake(job, spec, limits);
     if (mistake.isPresent()) {
       return refused(mistake.get());
@@ -51,11 +45,9 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
         job,
         spec,
         files,
-        workers,
         fitted ->
             jar(spec, files)
-                .thenCompose(
-                    has -> has ? splits(job, fitted, files, limits, workers) : noJar(spec)));
+                .thenCompose(has -> has ? splits(job, fitted, files, limits, slots) : noJar(spec)));
   }
 
   private static Optional<String> mistake(String job, JobSpec spec, Limits limits) {
@@ -92,8 +84,8 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
   }
 
   private static CompletionStage<JobPlan> splits(
-      String job, JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
-    Supplier<CompletionStage<List<InputPlan>>> look = () -> inputs(spec, files, limits, workers);
+      String job, JobSpec spec, JobFiles files, Limits limits, int slots) {
+    Supplier<CompletionStage<List<InputPlan>>> look = () -> inputs(spec, files, limits, slots);
     // Each listing shows one moment, but those of several mappers have to show the same.
     return (spec.mapper().equals(MapperInputs.SEVERAL)
             ? CommitWatch.of(files, spec.inputs()).atOneMoment(look)
@@ -102,7 +94,7 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
             all ->
                 InputPlan.withLoggedFiles(spec, all, files, JobPaths.folder(job))
                     .thenCompose(whole -> PinnedFiles.pin(whole, files))
-                    .thenCompose(pinned -> joined(job, pinned, all, files, limits, workers)))
+                    .thenCompose(pinned -> joined(job, pinned, all, files, limits)))
         .exceptionallyCompose(JobPlan::refusedIfInvalid);
   }
 
@@ -115,25 +107,20 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
   }
 
   private static CompletionStage<List<InputPlan>> inputs(
-      JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
+      JobSpec spec, JobFiles files, Limits limits, int slots) {
     CompletionStage<List<InputPlan>> inputs = CompletableFuture.completedFuture(List.of());
     for (JobSpec one : MapperInputs.of(spec)) {
       inputs =
           inputs.thenCompose(
               before ->
-                  InputPlan.of(one, files, workers, limits.mapTasks())
+                  InputPlan.of(one, files, slots, limits.mapTasks())
                       .thenApply(plan -> Stream.concat(before.stream(), Stream.of(plan)).toList()));
     }
     return inputs.thenCompose(all -> RereadInputs.check(files, spec).thenApply(same -> all));
   }
 
   private static CompletionStage<JobPlan> joined(
-      String job,
-      JobSpec spec,
-      List<InputPlan> inputs,
-      JobFiles files,
-      Limits limits,
-      InputPlan.Workers workers) {
+      String job, JobSpec spec, List<InputPlan> inputs, JobFiles files, Limits limits) {
     List<List<Split>> tasks = inputs.stream().flatMap(input -> input.tasks().stream()).toList();
     if (tasks.size() > limits.mapTasks()) {
       return refused(
@@ -146,23 +133,13 @@ public record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, St
         InputNotes.noted(
             MapperInputs.planned(spec, inputs.stream().map(input -> input.tasks().size()).toList()),
             inputs.stream().map(InputPlan::listing).toList());
-    boolean recordsAsText =
-        spec.input() == InputKind.TEXT
-            && inputs.stream()
-                .flatMap(input -> input.listing().files().stream())
-                .anyMatch(file -> file.kind() == FileTree.Kind.RECORDS);
-    if (shares || recordsAsText || inputs.stream().anyMatch(InputPlan::packed)) {
-      Map<String, String> parameters = new TreeMap<>(planned.parameters());
-      parameters.put(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT));
-      planned = planned.withParameters(parameters);
-    }
-    JobPlan plan = new JobPlan(planned, list.splits(), workers.anyOld(), "");
+    JobPlan plan = new JobPlan(planned, list.splits(), "");
     return shares
         ? files.write(list.path(), list.bytes()).thenApply(written -> plan)
         : CompletableFuture.completedFuture(plan);
   }
 
   static CompletionStage<JobPlan> refused(String why) {
-    return CompletableFuture.completedFuture(new JobPlan(null, List.of(), false, why));
+    return CompletableFuture.completedFuture(new JobPlan(null, List.of(), why));
   }
 }

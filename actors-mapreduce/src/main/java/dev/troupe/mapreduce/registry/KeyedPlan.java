@@ -18,7 +18,7 @@ import java.util.function.Function;
 /** Looks at the input of work with a key, and at the result of the job that has done it before. */
 final class KeyedPlan {
   /** The plan of work whose result is still there. */
-  static final JobPlan STANDS = new JobPlan(null, List.of(), false, "");
+  static final JobPlan STANDS = new JobPlan(null, List.of(), "");
 
   private KeyedPlan() {}
 

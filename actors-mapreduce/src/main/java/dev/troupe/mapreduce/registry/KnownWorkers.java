@@ -66,10 +66,10 @@ public final class KnownWorkers {
   }
 
   boolean anyIsOld() {
-    return reports().stream().anyMatch(report -> report.format() < JobFormat.CURRENT);
+    return reports().stream().anyMatch(report -> report.format() < JobFormat.TABLES);
   }
 
-  /** Whether the registry is too new to have heard any. A job's format depends on what they say. */
+  /** Whether the registry is too new to have heard any. A job's admission depends on them. */
   boolean areAwaited() {
     return heard.isEmpty() && clock.monotonicNanos() - firstReportsDue < 0;
   }

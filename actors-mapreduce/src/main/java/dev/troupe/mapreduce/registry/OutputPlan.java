@@ -26,43 +26,29 @@ final class OutputPlan {
    * @param rest plans the tasks, if the job has anything to do
    */
   static CompletionStage<JobPlan> of(
-      String job,
-      JobSpec spec,
-      JobFiles files,
-      InputPlan.Workers workers,
-      Function<JobSpec, CompletionStage<JobPlan>> rest) {
+      String job, JobSpec spec, JobFiles files, Function<JobSpec, CompletionStage<JobPlan>> rest) {
     TableWrite write = TableWrite.of(job, spec);
     TableCommit commit = new TableCommit(files, write);
     if (write.isNewFolder()) {
       return commit.checkFree().thenCompose(free -> rest.apply(spec));
     }
-    return commit
-        .kept()
-        .thenApply(write::with)
-        .thenCompose(kept -> begin(kept, files, workers, rest));
+    return commit.kept().thenApply(write::with).thenCompose(kept -> begin(kept, files, rest));
   }
 
   private static CompletionStage<JobPlan> begin(
-      TableWrite write,
-      JobFiles files,
-      InputPlan.Workers workers,
-      Function<JobSpec, CompletionStage<JobPlan>> rest) {
+      TableWrite write, JobFiles files, Function<JobSpec, CompletionStage<JobPlan>> rest) {
     JobSpec spec = write.writer().orElseThrow();
     return new TableCommit(files, write)
         .begin()
         .thenCompose(
             begun ->
-                (begun.isRepeat() ? completedStage(withoutInput(spec, workers)) : rest.apply(spec))
+                (begun.isRepeat() ? completedStage(withoutInput(spec)) : rest.apply(spec))
                     .thenCompose(plan -> withState(plan, begun, write.folder(), files)));
   }
 
-  private static JobPlan withoutInput(JobSpec spec, InputPlan.Workers workers) {
+  private static JobPlan withoutInput(JobSpec spec) {
     List<Integer> tasks = Collections.nCopies(MapperInputs.of(spec).size(), 0);
-    return new JobPlan(
-        InputNotes.notedAsRepeat(MapperInputs.planned(spec, tasks)),
-        List.of(),
-        workers.anyOld(),
-        "");
+    return new JobPlan(InputNotes.notedAsRepeat(MapperInputs.planned(spec, tasks)), List.of(), "");
   }
 
   private static CompletionStage<JobPlan> withState(
@@ -76,6 +62,6 @@ final class OutputPlan {
     JobSpec spec = plan.spec().withParameters(parameters);
     return files
         .write(path, begun.bytes())
-        .thenApply(written -> new JobPlan(spec, plan.splits(), plan.anyWorkerOld(), ""));
+        .thenApply(written -> new JobPlan(spec, plan.splits(), ""));
   }
 }

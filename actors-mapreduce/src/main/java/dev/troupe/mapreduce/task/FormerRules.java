@@ -11,8 +11,7 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How release 0.2 reads: a lone CR ends no line, a word is letters alone, and nothing is unpacked.
- * A worker keeps to that whenever its order has that release's format, because an old worker may
- * then run the next split, and an old coordinator cannot keep the two kinds apart.
+ * A job that began by these rules before an upgrade ends by them, so that all its splits agree.
  */
 @InternalApi
 public final class FormerRules {
@@ -67,7 +66,7 @@ public final class FormerRules {
     }
   }
 
-  /** An old worker would read its share of a packed file as text, so no result would be right. */
+  /** Finished tasks have read their share of a packed file as text, so no result is right. */
   public static Optional<String> refusal(JobSpec job, String path, byte[] head) {
     return holdFor(job) && Packing.isPacked(job, head)
         ? Optional.of(path + " is packed, so " + JobFormat.NEEDS_UPGRADE)

@@ -12,9 +12,8 @@ public final class JobFormat {
   public static final int CURRENT = 3;
 
   /**
-   * A worker reports it if it can run a pipeline's stages. Those run in the {@link #CURRENT}
-   * format, but are stored under this one, so that a coordinator of release 0.4 fails them with
-   * {@link #NEEDS_UPGRADE}.
+   * The workers of release 0.5 report it. That release has stored some jobs under it, which run in
+   * the {@link #CURRENT} format.
    */
   public static final int PIPELINES = 4;
 
@@ -38,7 +37,7 @@ public final class JobFormat {
 
   /** Ends the message of a task that cannot run in the format of release 0.2. */
   public static final String NEEDS_UPGRADE =
-      "this job needs a newer version of Troupe on the masters' node; submit it again after the upgrade";
+      "this job was accepted by a version of Troupe that cannot run it; submit it again";
 
   private JobFormat() {}
 }

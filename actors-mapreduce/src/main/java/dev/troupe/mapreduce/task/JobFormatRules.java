@@ -5,7 +5,9 @@ import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.input.Packing;
-import dev.troupe.mapreduce.task.logged.LoggedFiles;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
+import dev.troupe.mapreduce.task.table.OutputColumns;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Decides which {@link JobFormat} a job needs. */
@@ -20,11 +22,14 @@ public final class JobFormatRules {
   }
 
   /**
-   * Whether the planned job needs the format {@link JobFormat#PIPELINES}: release 0.4 would run it
-   * wrongly.
+   * Whether the job writes a table whose files say what they do not store, such as the types of
+   * folders and of empty columns. The tasks of release 0.5 neither read nor write that.
    */
-  public static boolean needsNewest(JobSpec job) {
-    return PipelineStage.is(job) || TableWrite.isAskedBy(job) || LoggedFiles.areIn(job);
+  public static boolean notesTypes(JobSpec job) {
+    return OutputPacking.isForTable(job)
+        && (TableWrite.isAskedBy(job)
+            || OutputColumns.areFoundLater(job)
+            || !TableParameters.folders(job).isEmpty());
   }
 
   /** Whether a worker of release 0.2 would run the job wrongly, or not at all. */

@@ -393,13 +393,6 @@ public final class Slots {
     if (seen.life() != life) {
       return; // an answer to the worker before this one, whose reports had numbers of their own
     }
-    if (seen.format() < JobFormat.CURRENT) {
-      // A coordinator of release 0.2 has taken over. It does not see these, and runs their tasks
-      // anew.
-      attempts.values().stream()
-          .filter(running -> running.current && !running.settled)
-          .forEach(running -> settle(running, false));
-    }
     for (Map.Entry<String, Long> job : List.copyOf(jobs.entrySet())) {
       if (job.getValue() < seen.number() && !seen.jobs().contains(job.getKey())) {
         end(job.getKey());

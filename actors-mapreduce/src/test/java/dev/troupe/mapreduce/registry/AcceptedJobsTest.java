@@ -10,8 +10,6 @@ import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
-import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.NetKryo;
 import java.util.ArrayList;
@@ -23,8 +21,6 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class AcceptedJobsTest {
 
@@ -38,10 +34,6 @@ class AcceptedJobsTest {
         "/out",
         Map.of("job.reducers", "" + reducers),
         Optional.empty());
-  }
-
-  private static JobSpec needsCurrent() {
-    return spec(4).withParameters(Map.of(JobFormat.NEEDS, "3"));
   }
 
   private static List<Split> chunks(int count) {
@@ -62,7 +54,7 @@ class AcceptedJobsTest {
         String path = List.of("/a", "list:/b", "/日本/\0", "").get(random.nextInt(4));
         splits.add(new Split(path, start, end, random.nextBoolean() ? end : Long.MAX_VALUE));
       }
-      JobAccepted job = AcceptedJobs.of("job", needsCurrent(), splits, 7, true);
+      JobAccepted job = AcceptedJobs.of("job", spec(4), splits, 7);
       JobAccepted read = (JobAccepted) CODEC.fromBytes(CODEC.toBytes(job));
       assertThat(AcceptedJobs.splits(read)).as("seed %s", seed).isEqualTo(splits);
       assertThat(AcceptedJobs.mapTasks(read)).isEqualTo(splits.size());
@@ -80,7 +72,7 @@ class AcceptedJobsTest {
 
   @Test
   void theSplitsOfThePapersJobFitIntoOneWrite() {
-    assertThat(CODEC.toBytes(AcceptedJobs.of("job", spec(5_000), chunks(200_000), 7, true)))
+    assertThat(CODEC.toBytes(AcceptedJobs.of("job", spec(5_000), chunks(200_000), 7)))
         .hasSizeLessThan(20_000);
 
     Random random = new Random(1);
@@ -90,64 +82,19 @@ class AcceptedJobsTest {
       UUID name = new UUID(random.nextLong(), random.nextLong());
       files.add(new Split("/warehouse/events/dt=2026-12-01/part-" + name, 0, length, length));
     }
-    JobAccepted job = AcceptedJobs.of("job", spec(5_000), files, 7, true);
+    JobAccepted job = AcceptedJobs.of("job", spec(5_000), files, 7);
     assertThat(AcceptedJobs.bytes(job))
         .isLessThan(AcceptedJobs.MOST_BYTES)
         .isGreaterThan(CODEC.toBytes(job).length - 1_000L);
   }
 
   @Test
-  void aJobKeepsTheOldFormatOnlyWhileItsTableOfLengthsIsSmall() {
-    assertThat(AcceptedJobs.of("job", spec(50), chunks(20_000), 7, false).format()).isZero();
-    assertThat(AcceptedJobs.of("job", spec(51), chunks(20_000), 7, false).format()).isEqualTo(3);
-    assertThat(AcceptedJobs.of("job", spec(1), chunks(1), 7, true).format()).isEqualTo(3);
-  }
-
-  @Test
-  void anOldCoordinatorSeesTheRealSplitsOnlyOfAJobInItsOwnFormat() {
-    assertThat(AcceptedJobs.of("job", spec(4), chunks(9), 7, false).splits()).isEqualTo(chunks(9));
-    for (JobAccepted job :
-        List.of(
-            AcceptedJobs.of("job", spec(4), chunks(9), 7, true),
-            AcceptedJobs.of("job", needsCurrent(), chunks(9), 7, false))) {
-      assertThat(job.splits())
-          .singleElement()
-          .satisfies(split -> assertThat(split.path()).contains("needs a newer version"));
-    }
-  }
-
-  /** Without one it would never come to the split that says why the job fails. */
-  @Test
-  void anOldCoordinatorSeesAReduceTaskInAMapOnlyJob() {
-    JobAccepted job = AcceptedJobs.of("job", spec(0), chunks(9), 7, true);
-    assertThat(job.spec().reducers()).isOne();
-    assertThat(AcceptedJobs.spec(job)).isEqualTo(spec(0));
-  }
-
-  /** That coordinator orders tasks in the stored format, which workers then refuse. */
-  @Test
-  void aStageIsStoredSoThatACoordinatorOfTheLastReleaseFailsIt() {
-    JobSpec stage = spec(4).withParameters(Map.of(PipelineStage.NUMBER, "1"));
-    JobAccepted job = AcceptedJobs.of("job", stage, chunks(9), 7, false);
-    assertThat(job.format()).isGreaterThan(3);
-    assertThat(job.spec().parameters()).containsKey(JobFormat.NEEDS);
-  }
-
-  /** A client of release 0.2 does not add that the job needs this release. */
-  @ParameterizedTest
-  @CsvSource({"input.kind, csv", "input.malformed, replace", "output.compression, gzip"})
-  void aParameterThatOldWorkersIgnoreKeepsAJobFromThem(String name, String value) {
-    JobSpec spec = spec(4).withParameters(Map.of(name, value));
-    assertThat(AcceptedJobs.of("job", spec, chunks(9), 7, false).format()).isEqualTo(3);
-  }
-
-  @Test
   void aSecondJobOfThePapersSizeWaitsButASmallOneDoesNot() {
-    JobAccepted large = AcceptedJobs.of("first", spec(4), chunks(200_000), 7, true);
+    JobAccepted large = AcceptedJobs.of("first", spec(4), chunks(200_000), 7);
     RegistryState state =
         new RegistryState(10).apply(large).apply(new MapReduceEvent.JobStarted("first", 0));
     assertThat(state.freeCoordinator(4, large)).isEmpty();
-    assertThat(state.freeCoordinator(4, AcceptedJobs.of("b", spec(4), chunks(20_000), 7, true)))
+    assertThat(state.freeCoordinator(4, AcceptedJobs.of("b", spec(4), chunks(20_000), 7)))
         .hasValue(1);
   }
 }

@@ -46,7 +46,7 @@ class ChainRulesTest {
 
   @BeforeEach
   void runTwoSteps() {
-    journal(AcceptedJobs.ofChain(CHAIN, SPEC.withParameters(Map.of(ChainJob.CLASS, "C")), 0));
+    journal(AcceptedJobs.of(CHAIN, SPEC.withParameters(Map.of(ChainJob.CLASS, "C")), List.of(), 0));
     journal(JobStarted.of(CHAIN, new Driver(1, "n1", 0)));
     for (int step = 1; step <= 2; step++) {
       var begin = (ChainRules.Begin) decide(1, DriverCall.run(step, step, Optional.of(SPEC)));

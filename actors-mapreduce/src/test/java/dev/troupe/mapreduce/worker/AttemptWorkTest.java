@@ -12,11 +12,14 @@ import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.FormerRules;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.ReduceResult;
 import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.TaskFailure;
@@ -79,6 +82,31 @@ class AttemptWorkTest {
 
   private static <T> T stub(Class<T> type, InvocationHandler calls) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, JobFormat.CURRENT})
+  void onlyAJobThatRelease02HasBegunKeepsItsRules(int format, @TempDir Path folder)
+      throws Exception {
+    CompletableFuture<JobSpec> given = new CompletableFuture<>();
+    TaskRunner runner =
+        stub(
+            TaskRunner.class,
+            (self, method, arguments) -> {
+              if (!method.getName().equals("map")) {
+                return false;
+              }
+              given.complete(((MapTask) arguments[0]).job());
+              return new CompletableFuture<>();
+            });
+    Gfs gfs = stub(Gfs.class, (self, method, arguments) -> Source.single(PIECE));
+    JobSpec job = TestJobs.spec(new WordCount(), Path.of("/in"), Path.of("/out"), Map.of());
+    RunMap order = new RunMap(id, job, FileList.whole("/in", PIECE.size()), List.of(), format);
+
+    var unused = work(gfs, runner, folder, any -> {}).map(order);
+
+    assertThat(FormerRules.holdFor(new Parameters(given.get(60, SECONDS).parameters())))
+        .isEqualTo(format == 0);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.task.files;
 
-import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.task.Counters;
@@ -20,7 +19,7 @@ public final class InputNotes {
   private static final String PREFIX = "job.noted.";
   private static final String EMPTY = "input without files: ";
 
-  /** Journals and older nodes have this name, so it cannot change. */
+  /** Releases 0.3 to 0.5 have noted it for jobs that a worker of 0.2 took part in. */
   private static final String FORMER = "run by the rules of fd3f04f6";
 
   /** Any further inputs without files are counted together. */
@@ -49,16 +48,6 @@ public final class InputNotes {
     Map<String, String> parameters = new TreeMap<>(job.parameters());
     parameters.keySet().removeIf(name -> name.startsWith(PREFIX));
     notes.forEach((name, count) -> parameters.put(PREFIX + name, count.toString()));
-    return job.withParameters(parameters);
-  }
-
-  /** The job with the note that it keeps the former rules, if it reads text. */
-  public static JobSpec notedAsFormer(JobSpec job) {
-    if (job.input() != InputKind.TEXT) {
-      return job;
-    }
-    Map<String, String> parameters = new TreeMap<>(job.parameters());
-    parameters.put(PREFIX + FORMER, "1");
     return job.withParameters(parameters);
   }
 
@@ -100,7 +89,7 @@ public final class InputNotes {
       return "this run has taken effect before, so it writes nothing; a new --key would write again";
     }
     if (counter.equals(FORMER)) {
-      return "warning: a worker is not upgraded yet, so this job keeps the old rules: a CR alone ends no line, and a mark ends a word";
+      return "warning: a worker was not upgraded yet, so this job keeps the old rules: a CR alone ends no line, and a mark ends a word";
     }
     if (counter.equals(Counters.HIDDEN_FILES)) {
       return count == 1

@@ -57,11 +57,6 @@ public final class SplitPlan {
   /** The first bytes of more files would take too long; their tasks see what they are. */
   private static final int MOST_HEADS = 2_000;
 
-  /**
-   * A worker of release 0.2 would not see it, but gets no task of a job with more splits than this.
-   */
-  private static final int MOST_HEADS_FOR_OLD_WORKERS = 20_000;
-
   private final JobSpec job;
   private final List<Entry> files;
   private final long splitBytes;
@@ -142,21 +137,13 @@ public final class SplitPlan {
    * @param heads gives the first {@code PackedFormat.HEAD} bytes of a file
    */
   public CompletionStage<Set<String>> packed(Function<String, CompletionStage<byte[]>> heads) {
-    return packed(heads, false);
-  }
-
-  /**
-   * The same, for a job that a worker of release 0.2 may get unless a file is found to be packed.
-   */
-  public CompletionStage<Set<String>> packed(
-      Function<String, CompletionStage<byte[]>> heads, boolean forOldWorkers) {
     List<String> paths =
         files.stream()
             .filter(file -> Packing.applies(job) && file.kind() == FileTree.Kind.PLAIN)
             .filter(
                 file -> file.length() > 0 && ((filesPerTask == 1 && !byFolder) || !isSmall(file)))
             .sorted(Comparator.comparingLong(Entry::length).reversed())
-            .limit(forOldWorkers ? MOST_HEADS_FOR_OLD_WORKERS : MOST_HEADS)
+            .limit(MOST_HEADS)
             .map(Entry::path)
             .toList();
     return Batches.flatMap(paths, path -> heads.apply(path).thenApply(head -> ifPacked(path, head)))
