@@ -40,12 +40,8 @@ final class Ownership {
     return Optional.ofNullable(coordinator);
   }
 
-  /** While a group is upgraded, a member without the identity may answer after one with it. */
-  Identity onIdentity(Identity told) {
-    if (coordinator == null || !told.equals(Identity.NONE)) {
-      coordinator = told;
-    }
-    return coordinator;
+  void onIdentity(Identity told) {
+    coordinator = told;
   }
 
   /** Returns the branches that have become overdue. */
@@ -87,7 +83,7 @@ final class Ownership {
   private boolean mayBeOwn(TxId id) {
     return coordinator != null
         && coordinator.ranWithout()
-        && (atStart.containsKey(id) || coordinator.equals(Identity.NONE))
+        && atStart.containsKey(id)
         && isOverdue(id);
   }
 

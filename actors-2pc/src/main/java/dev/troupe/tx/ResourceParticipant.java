@@ -240,9 +240,11 @@ public final class ResourceParticipant {
   }
 
   private void onIdentity(Answer answer) {
-    Identity known = ownership.onIdentity(answer instanceof Identity told ? told : Identity.NONE);
-    database.ifPresent(xa -> xa.markWith(known.number()));
-    adoptOwn();
+    if (answer instanceof Identity told) {
+      ownership.onIdentity(told);
+      database.ifPresent(xa -> xa.markWith(told.number()));
+      adoptOwn();
+    }
   }
 
   private void adoptOwn() {

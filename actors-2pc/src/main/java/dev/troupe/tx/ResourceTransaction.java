@@ -5,7 +5,6 @@ import dev.troupe.net.ResendBackoff;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Ack;
 import dev.troupe.tx.TxMessage.Commit;
-import dev.troupe.tx.TxMessage.Identity;
 import dev.troupe.tx.TxMessage.Inquire;
 import dev.troupe.tx.TxMessage.No;
 import dev.troupe.tx.TxMessage.Prepare;
@@ -355,10 +354,7 @@ abstract sealed class ResourceTransaction {
     }
 
     private Heuristic report() {
-      me.ownership
-          .coordinator()
-          .filter(identity -> !identity.equals(Identity.NONE)) // which cannot read a Report
-          .ifPresent(any -> me.tell(new Report(outcome, me.self)));
+      me.ownership.coordinator().ifPresent(any -> me.tell(new Report(outcome, me.self)));
       return this;
     }
   }

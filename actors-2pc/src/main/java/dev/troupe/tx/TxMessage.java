@@ -75,8 +75,7 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
   /**
    * Answered with a {@link Ticket}.
    *
-   * @param identify asks for the {@link Identity} instead. A coordinator of release 0.2 skips that
-   *     and answers with a ticket, which tells it from one that is away.
+   * @param identify asks for the {@link Identity} instead
    */
   @Growing
   record GetTimestamp(Caller caller, boolean identify) implements Request {
@@ -91,9 +90,7 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
    * @param ranWithout whether the journal is older than the identity, so that unmarked branches can
    *     be this coordinator's
    */
-  record Identity(long number, boolean ranWithout) implements Answer {
-    static final Identity NONE = new Identity(BranchXid.UNMARKED, true);
-  }
+  record Identity(long number, boolean ranWithout) implements Answer {}
 
   /** Sent when the transaction has all its locks. */
   record Begin(Caller caller, TxId id) implements Request {}

@@ -20,8 +20,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -38,9 +36,6 @@ final class Outbox implements ForwardingNetwork {
   private final String self;
   private final Executor members;
   private final Executor artery;
-
-  /** The nodes that have shown that they know batches. */
-  private final Set<String> upgraded = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
   private Map<String, List<Part>> held = new LinkedHashMap<>();
@@ -67,7 +62,6 @@ final class Outbox implements ForwardingNetwork {
           network.register(INBOX, Batch.class, context.getSelf());
           return Behaviors.receiveMessage(
               batch -> {
-                onUpgraded(batch.from());
                 sendEach(self, batch.parts());
                 return Behaviors.same();
               });
@@ -105,15 +99,6 @@ final class Outbox implements ForwardingNetwork {
             || message instanceof Forward
             || message instanceof Poll
             || message instanceof Ack;
-  }
-
-  void onUpgraded(String node) {
-    upgraded.add(node);
-  }
-
-  /** A node may have gone, or have come back with another release. */
-  void forgetPeers() {
-    upgraded.clear();
   }
 
   synchronized void onSyncBegun() {
@@ -165,7 +150,7 @@ final class Outbox implements ForwardingNetwork {
   }
 
   private void transmit(String node, List<Part> all) {
-    if (all.size() == 1 || !upgraded.contains(node)) {
+    if (all.size() == 1) {
       sendEach(node, all);
       return;
     }

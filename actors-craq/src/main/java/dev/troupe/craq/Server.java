@@ -279,7 +279,6 @@ final class Server extends AbstractBehavior<Server.Input> {
       tellJournal(identity); // a wait for the disk here would hold up the heartbeats
     }
     if (newer.isPresent()) {
-      host.outbox().forgetPeers();
       tellMembers(Member.Signal.LOOK);
       router.tell(new Router.Configure(configuration.chains()));
     }

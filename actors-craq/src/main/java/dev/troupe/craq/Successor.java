@@ -111,10 +111,7 @@ final class Successor {
   }
 
   void onAck(Ack ack) {
-    takesOffers = ack.upgraded() && !member.chain.paused();
-    if (ack.upgraded()) {
-      member.host.outbox().onUpgraded(node);
-    }
+    takesOffers = !member.chain.paused();
     if (ack.durable() > itsDurable || ack.durable() >= sent) {
       itsDurable = ack.durable();
       progress();

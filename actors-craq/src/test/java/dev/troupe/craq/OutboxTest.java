@@ -21,6 +21,7 @@ class OutboxTest {
   private static final Address THERE = new Address("n2", "", 0, "craq-0");
 
   private final List<KryoMessage> sent = new ArrayList<>();
+  private final List<Integer> batches = new ArrayList<>();
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final Outbox outbox = new Outbox(new Recording(), "n1", tasks::add, Runnable::run);
   private Runnable duringSend = () -> {};
@@ -36,7 +37,12 @@ class OutboxTest {
 
     @Override
     public void send(Address to, KryoMessage message) {
-      sent.add(message);
+      if (message instanceof Batch batch) {
+        batches.add(batch.parts().size());
+        batch.parts().forEach(part -> sent.add(part.message()));
+      } else {
+        sent.add(message);
+      }
       duringSend.run();
     }
   }
@@ -69,12 +75,11 @@ class OutboxTest {
   }
 
   @Test
-  void anUpgradedNodeGetsBatchesOfABoundedSize() {
-    outbox.onUpgraded("n2");
+  void batchesHaveABoundedSize() {
     IntStream.range(0, 300).forEach(serial -> outbox.send(THERE, poll(serial)));
     tasks.remove().run();
 
-    assertThat(sent).map(batch -> ((Batch) batch).parts().size()).containsExactly(256, 44);
+    assertThat(batches).containsExactly(256, 44);
   }
 
   @Test

@@ -11,7 +11,6 @@ import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Turn;
-import dev.troupe.gfs.master.metadata.WholeCheckpoint;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
@@ -277,8 +276,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     return new SnapshotAdapter<>() {
       @Override
       public Object toJournal(MasterState state) {
-        Metadata all = state.metadata();
-        return all.isUpgraded() ? new Checkpoint.Mark() : WholeCheckpoint.of(all);
+        return new Checkpoint.Mark();
       }
 
       @Override

@@ -12,6 +12,7 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.metadata.WholeCheckpoint;
+import dev.troupe.gfs.master.metadata.WholeCheckpoints;
 import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoModule;
@@ -118,7 +119,7 @@ class FormerReleaseTest {
   @Test
   void bothMastersReadTheCheckpoint() {
     Metadata state = formerState().after(NEWER);
-    byte[] bytes = CODEC.toBytes(WholeCheckpoint.of(state));
+    byte[] bytes = CODEC.toBytes(WholeCheckpoints.of(state));
 
     assertThat(((Checkpoint) FORMER.fromBytes(bytes)).chunks()).containsExactly(state.chunk(70));
     ChunkHolders read = ((WholeCheckpoint) CODEC.fromBytes(bytes)).state().holders();

@@ -3,7 +3,7 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.master.metadata.Metadata;
-import dev.troupe.gfs.master.metadata.WholeCheckpoint;
+import dev.troupe.gfs.master.metadata.WholeCheckpoints;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoTables;
 import dev.troupe.net.Address;
@@ -67,7 +67,7 @@ class GfsWireTest {
                     events.get(5),
                     events.get(6),
                     events.get(11))));
-    samples.put("checkpoint", WholeCheckpoint.of(state));
+    samples.put("checkpoint", WholeCheckpoints.of(state));
     return samples;
   }
 

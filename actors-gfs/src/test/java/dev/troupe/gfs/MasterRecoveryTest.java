@@ -13,7 +13,7 @@ import dev.troupe.gfs.GfsMessage.OpenDraft;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Rename;
 import dev.troupe.gfs.master.metadata.Metadata;
-import dev.troupe.gfs.master.metadata.WholeCheckpoint;
+import dev.troupe.gfs.master.metadata.WholeCheckpoints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +151,7 @@ class MasterRecoveryTest {
             .after(new GfsEvent.DraftOpened(1, 1_024, 1), 5)
             .after(new GfsEvent.ChunkAdded(1, 1), 5)
             .after(new GfsEvent.ChunkAdded(1, 2), 5);
-    Metadata read = WholeCheckpoint.of(state).state();
+    Metadata read = WholeCheckpoints.of(state).state();
     assertThat(read.nextFileId()).isEqualTo(2);
     assertThat(read.nextHandle()).isEqualTo(3);
     assertThat(read.hasGiven(2)).isTrue();

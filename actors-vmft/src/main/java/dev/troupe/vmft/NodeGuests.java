@@ -238,11 +238,8 @@ final class NodeGuests implements Guests {
   private CompletionStage<Answer> call(Order order) {
     Duration limit = host.settings().callTimeout();
     String who = order.kind() == Kind.LOGS ? "the primary's node" : "the arbiter";
-    boolean isNewKind =
-        order.kind() == Kind.START_EMPTY || order.kind() == Kind.START_FROM_CHECKPOINT;
-    String hint = isNewKind ? "is a majority up, and upgraded?" : "is a majority up?";
     Supplier<String> late =
-        () -> "%s has not answered in %s s; %s".formatted(who, limit.toSeconds(), hint);
+        () -> "%s has not answered in %s s; is a majority up?".formatted(who, limit.toSeconds());
     return call(order, limit, answer -> true, late);
   }
 

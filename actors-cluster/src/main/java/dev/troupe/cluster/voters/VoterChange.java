@@ -60,8 +60,7 @@ record VoterChange(Set<String> added, Set<String> removed) {
   private Handover mayBegin(String group, Survey survey) {
     GroupReport led = survey.led().get(group);
     if (led == null) {
-      return Handover.waiting(
-          "the group " + group + " has no leader, or one of an earlier release");
+      return Handover.waiting("the group " + group + " has no leader");
     }
     Set<String> there =
         survey

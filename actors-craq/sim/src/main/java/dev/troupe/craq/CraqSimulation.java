@@ -17,8 +17,7 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * Whole runs of four chains on five nodes, each decided by a seed. In odd seeds a node first loses
  * its disk. Multiples of 3 flush all keys once, multiples of 4 read only at the tails, multiples of
- * 5 have chains of two, and multiples of 7 evict. In seeds that end in 2 or 9, two nodes speak as
- * release 0.3 for the first half of the faults.
+ * 5 have chains of two, and multiples of 7 evict.
  *
  * <p>The history must be linearizable, and no actor may fail unless its disk does. After the faults
  * the chains become whole, all copies are equal, and only members keep items.
@@ -55,9 +54,6 @@ public record CraqSimulation(String replay, Optional<Consumer<String>> trace)
       Sim sim = world.sim;
       trace.ifPresent(sim::traceTo);
       Load load = new Load(world, evicts);
-      if (seed % 10 == 2 || seed % 10 == 9) {
-        world.older.addAll(List.of("n2", "n4"));
-      }
       world.awaitSettled();
       load.fill();
       Cancellable clients = sim.events("load", CALLS_EVERY, load::step);
@@ -86,7 +82,6 @@ public record CraqSimulation(String replay, Optional<Consumer<String>> trace)
                 sim, List.of(CraqWorld.MANAGER), List.of(Manager.NAME), JournalStalls.SMALL_FLOOD)
             .begin();
     Cancellable operator = sim.events("operator", Duration.ofSeconds(2), () -> operate(world));
-    sim.schedule(FAULTS.dividedBy(2), world.older::clear);
     sim.runFor(FAULTS);
     operator.cancel();
     faults.stop();

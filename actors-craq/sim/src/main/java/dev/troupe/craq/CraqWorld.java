@@ -23,11 +23,9 @@ import dev.troupe.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,9 +57,6 @@ final class CraqWorld extends SimWorld {
   record Sent(String from, String to, CraqMessage message) {}
 
   final List<String> servers = new ArrayList<>();
-
-  /** The nodes whose links are {@link OlderLinks}. */
-  final Set<String> older = new HashSet<>();
 
   /** Sees each message; one for which it says false is lost. */
   Predicate<Sent> carries = sent -> true;
@@ -107,7 +102,7 @@ final class CraqWorld extends SimWorld {
     SimulatedNetwork network = new SimulatedNetwork(node);
     Outbox outbox =
         new Outbox(
-            new WatchedNetwork(network, (to, message) -> onWire(name, to, message)),
+            new WatchedNetwork(network, (to, message) -> onWire(message)),
             name,
             root.getExecutionContext(),
             Runnable::run);
@@ -228,14 +223,9 @@ final class CraqWorld extends SimWorld {
     configuration = now;
   }
 
-  private boolean isOlder(String from, Address to) {
-    return older.contains(from) || older.contains(to.node());
-  }
-
-  private void onWire(String from, Address to, KryoMessage message) {
+  private void onWire(KryoMessage message) {
     if (message instanceof Batch || message instanceof Offer) {
       count(message instanceof Batch ? "batches" : "single offers");
-      require(!isOlder(from, to), "an older node gets only messages that it knows", to);
     }
   }
 
@@ -276,8 +266,7 @@ final class CraqWorld extends SimWorld {
       requireOnAllDisks(to.actor(), ack);
     }
     String from = network.world().nodeName();
-    CraqMessage whole = (CraqMessage) message;
-    Sent sent = new Sent(from, to.node(), isOlder(from, to) ? OlderLinks.strip(whole) : whole);
+    Sent sent = new Sent(from, to.node(), (CraqMessage) message);
     if (carries.test(sent)) {
       Duration wait = waits.apply(sent);
       if (wait.isZero()) {

@@ -23,7 +23,6 @@ abstract class OneChain {
   Sim sim;
   final List<Long> counted = new ArrayList<>();
   int begun;
-  List<String> older = List.of();
 
   void start(String settings) {
     start(1, settings);
@@ -33,7 +32,6 @@ abstract class OneChain {
     String own = "troupe.craq { chains = 1, call-timeout = 20s, replace-after = 30s }\n";
     world = new CraqWorld(seed, "", 3, CraqWorld.SMALL + own + settings);
     sim = world.sim;
-    world.older.addAll(older);
     world.awaitSettled();
     set(CLIENT, KEY, "0");
   }

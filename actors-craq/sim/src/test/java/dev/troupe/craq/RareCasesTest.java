@@ -200,21 +200,6 @@ class RareCasesTest extends OneChain {
   }
 
   @Test
-  void theWritesOfOneSyncAreForwardedTogetherToAnOlderNode() {
-    older = List.of("n1", "n2", "n3");
-    start("troupe.craq.batch-bytes = 64 KiB");
-    List<String> forwards = new ArrayList<>();
-    world.carries = sent -> !carriesWrites(sent) || forwards.add(sent.from());
-
-    Stream.generate(() -> world.on(CLIENT, craq -> craq.increment(KEY, 1)))
-        .limit(50)
-        .toList()
-        .forEach(call -> sim.await(call, CraqWorld.LIMIT));
-
-    assertThat(forwards).filteredOn(member(0)::equals).hasSizeBetween(1, 10);
-  }
-
-  @Test
   void aBatchIsForwardedWhileTheOneBeforeItIsNotCommitted() {
     start("");
     String tail = member(2);

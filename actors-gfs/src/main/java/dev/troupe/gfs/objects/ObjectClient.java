@@ -69,9 +69,6 @@ public final class ObjectClient implements ObjectStore {
   private final Calls calls;
   private final Duration renewal;
 
-  /** Whether the log has objects, so that no older master can follow. */
-  private volatile boolean upgraded;
-
   /**
    * @param renewal how often the master hears that an object is still being read
    */
@@ -283,27 +280,16 @@ public final class ObjectClient implements ObjectStore {
             answer -> answer instanceof ObjectFound found ? Optional.of(found) : Optional.empty());
   }
 
-  /** An older master would drop the request without a word, so it is first asked what it is. */
   private CompletionStage<Answer> ask(
       String path, BiFunction<Address, Long, MasterRequest> request) {
-    CompletionStage<Answer> answered =
-        upgraded
-            ? calls.ask(path, request)
-            : stat("/").thenAccept(this::checkMaster).thenCompose(none -> calls.ask(path, request));
-    return answered.thenApply(
-        answer -> {
-          if (answer instanceof ObjectMessage.Declined declined) {
-            throw declined.problem().because(declined.text());
-          }
-          return answer;
-        });
-  }
-
-  private void checkMaster(Optional<ObjectFound> root) {
-    if (root.isEmpty()) {
-      throw ObjectProblem.NOT_UPGRADED.because(
-          "the master of GFS runs a release without objects; upgrade all nodes");
-    }
-    upgraded = root.get().metadata() != null;
+    return calls
+        .ask(path, request)
+        .thenApply(
+            answer -> {
+              if (answer instanceof ObjectMessage.Declined declined) {
+                throw declined.problem().because(declined.text());
+              }
+              return answer;
+            });
   }
 }

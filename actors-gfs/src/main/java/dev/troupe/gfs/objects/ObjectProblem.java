@@ -16,9 +16,7 @@ public enum ObjectProblem {
   CONFLICT,
   METADATA_TOO_LARGE,
   /** The source of a copy, or a part, is not the plain file that it was. */
-  SOURCE_CHANGED,
-  /** A node may still run a release without objects. */
-  NOT_UPGRADED;
+  SOURCE_CHANGED;
 
   ObjectException because(String text) {
     return new ObjectException(this, text);

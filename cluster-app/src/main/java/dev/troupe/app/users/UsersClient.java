@@ -40,9 +40,8 @@ public final class UsersClient {
             .ask(cluster.places()).stream()
                 .filter(it -> it.reachable() && it.votes())
                 .max(
-                    Comparator.comparing(UsersClient::isUpgraded)
-                        .thenComparing(it -> it.services().path(NAME).hasNonNull("leader"))
-                        .thenComparing(UsersClient::knowsWithdrawals)
+                    Comparator.comparing(
+                            (NodeView it) -> it.services().path(NAME).hasNonNull("leader"))
                         .thenComparing(it -> it.status().orElseThrow().has(KNOWS_IDS))
                         .thenComparing(NodeView::ready))
                 .orElseThrow(

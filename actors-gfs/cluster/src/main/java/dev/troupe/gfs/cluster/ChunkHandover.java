@@ -58,8 +58,7 @@ public record ChunkHandover(Supplier<Gfs> connect) implements DataHolder {
             failure ->
                 CompletableFuture.failedFuture(
                     failure.getCause() instanceof TimeoutException
-                        ? new TimeoutException(
-                            "the master does not answer, or runs an earlier version")
+                        ? new TimeoutException("the master does not answer")
                         : failure));
   }
 }

@@ -298,8 +298,8 @@ class NamespaceTest {
                 new GfsEvent.VersionSettled(state.nextHandle(), 1),
                 new GfsEvent.Answered("n", "c", 7, new Done(7))),
             null));
-    Metadata again = WholeCheckpoint.of(state).state();
-    assertThat(WholeCheckpoint.of(again)).isEqualTo(WholeCheckpoint.of(state));
+    Metadata again = WholeCheckpoints.of(state).state();
+    assertThat(WholeCheckpoints.of(again)).isEqualTo(WholeCheckpoints.of(state));
     assertThat(again.names().status(NamespacePath.of("/a/f")))
         .isEqualTo(((Status) stat("/a/f")).file());
     assertThat(again.names().folders()).isEqualTo(2);
