@@ -24,15 +24,16 @@ public class ManyJobs {
   /** The first half pays for the JIT compiler's code and for the heap's first use. */
   private static final double MOST_GROWTH_IN_SECOND_HALF = 1.15;
 
-  private record Look(List<Long> pids, long mebibytes, long threads, long files) {}
+  private record Look(List<Long> pids, long mebibytes, long threads, long files, long nodeHeap) {}
 
   /** Takes the folder of the queries, the node's process and the number of pipelines. */
   public static void main(String[] arguments) throws IOException {
     System.setProperty("logback.configurationFile", "troupe-logback-silent.xml");
     long node = Long.parseLong(arguments[1]);
     int each = Math.max(1, Integer.parseInt(arguments[2]) / 10);
-    System.out.println("| pipelines | ms each | task JVMs | most MiB | most threads | most files | node, MiB |");
-    System.out.println("|---|---|---|---|---|---|---|");
+    System.out.println(
+        "| pipelines | ms each | task JVMs | most MiB | most threads | most files | node, MiB | its live heap |");
+    System.out.println("|---|---|---|---|---|---|---|---|");
     List<Look> looks = new ArrayList<>();
     for (int tenth = 0; tenth < 10; tenth++) {
       long began = System.nanoTime();
@@ -43,20 +44,22 @@ public class ManyJobs {
       Look look = look(node);
       looks.add(look);
       System.out.printf(
-          "| %d | %d | %d | %d | %d | %d | %d |%n",
+          "| %d | %d | %d | %d | %d | %d | %d | %d |%n",
           (tenth + 1) * each,
           millis,
           look.pids().size(),
           look.mebibytes(),
           look.threads(),
           look.files(),
-          status(node, "VmRSS") >> 10);
+          status(node, "VmRSS") >> 10,
+          look.nodeHeap() >> 20);
     }
     Look half = looks.get(4);
     Look last = looks.get(9);
     // A busy machine may start a further JVM, which can outlast one of the first.
     check(last.pids().stream().anyMatch(looks.get(0).pids()::contains), "the first JVMs have ended");
     check(last.mebibytes() <= half.mebibytes() * MOST_GROWTH_IN_SECOND_HALF, "memory grows");
+    check(last.nodeHeap() <= half.nodeHeap() * MOST_GROWTH_IN_SECOND_HALF, "the node's heap grows");
     check(last.files() <= half.files() + 10, "files stay open");
     System.exit(0);
   }
@@ -103,7 +106,16 @@ public class ManyJobs {
       threads = Math.max(threads, status(pid, "Threads"));
       files = Math.max(files, new File("/proc/" + pid + "/fd").list().length);
     }
-    return new Look(pids, kibibytes >> 10, threads, files);
+    return new Look(pids, kibibytes >> 10, threads, files, liveHeap(node));
+  }
+
+  /** Resident memory also grows with compiled code and with the first use of the heap's regions. */
+  private static long liveHeap(long pid) throws IOException {
+    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+    Process histogram = new ProcessBuilder(jcmd.toString(), "" + pid, "GC.class_histogram").start();
+    String total =
+        histogram.inputReader().lines().filter(line -> line.startsWith("Total")).toList().get(0);
+    return Long.parseLong(total.split(" +")[2]);
   }
 
   private static long status(long pid, String name) throws IOException {
