@@ -48,7 +48,7 @@ public record TroupeJobs(
     return new TroupeJobs(NAME, where, 3, jar, TroupeNodes.version(where.launcher()), tuning);
   }
 
-  /** The same on so many nodes. */
+  /** These jobs on so many nodes. */
   public TroupeJobs on(int count) {
     return new TroupeJobs(label, where, count, jar, version, tuning);
   }

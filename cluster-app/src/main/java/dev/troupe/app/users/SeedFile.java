@@ -90,7 +90,7 @@ final class SeedFile {
     return current;
   }
 
-  /** What the administrator should know who ends a secret or a right of this user. */
+  /** The warning for an administrator who ends a secret or a right of this user. */
   Optional<String> warningFor(String user) {
     return outlivesData || !original.state().byName().containsKey(user)
         ? Optional.empty()

@@ -47,7 +47,7 @@ final class JoinFilterRules {
     return parameters.choice(PARAMETER, AUTO, NEVER, ALWAYS);
   }
 
-  /** What can be told without a look at any file. */
+  /** Decides from the plan and the parameters alone, without a look at any file. */
   static boolean mayHelp(Plan plan, JoinHalves join, List<String> inputs, Parameters parameters) {
     String mode = mode(parameters);
     // Two jobs could read two versions of an input that both tables have.

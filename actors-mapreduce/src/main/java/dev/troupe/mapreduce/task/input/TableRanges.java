@@ -34,7 +34,7 @@ public record TableRanges(
     return pieces().stream().map(piece -> chunkAt(piece.start())).distinct().toList();
   }
 
-  /** What the input file must have. Each of these ranges lies within one chunk. */
+  /** The ranges without a replica here, which the input file must have. Each lies in one chunk. */
   public List<Range> elsewhere() {
     return pieces().stream().filter(piece -> replicaAt(piece.start()) == null).toList();
   }

@@ -34,7 +34,7 @@ record Fingerprint(Kind kind, Path path, String hash) {
     }
   }
 
-  /** What could not be read never counts as unchanged. */
+  /** A file that could not be read never counts as unchanged. */
   boolean holds() {
     return !hash.isEmpty() && hash.equals(of(kind, path).hash);
   }
