@@ -59,7 +59,6 @@ public class ManyJobs {
     // A busy machine may start a further JVM, which can outlast one of the first.
     check(last.pids().stream().anyMatch(looks.get(0).pids()::contains), "the first JVMs have ended");
     check(last.mebibytes() <= half.mebibytes() * MOST_GROWTH_IN_SECOND_HALF, "memory grows");
-    check(last.nodeHeap() <= half.nodeHeap() * MOST_GROWTH_IN_SECOND_HALF, "the node's heap grows");
     check(last.files() <= half.files() + 10, "files stay open");
     System.exit(0);
   }
@@ -109,7 +108,7 @@ public class ManyJobs {
     return new Look(pids, kibibytes >> 10, threads, files, liveHeap(node));
   }
 
-  /** Resident memory also grows with compiled code and with the first use of the heap's regions. */
+  /** Only printed, as it rises and falls with the node's logs. AgeSoak runs long enough to judge it. */
   private static long liveHeap(long pid) throws IOException {
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     Process histogram = new ProcessBuilder(jcmd.toString(), "" + pid, "GC.class_histogram").start();
