@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
 
 /** Three nodes of a release before 0.5, which can be upgraded only all at once. */
 @Tag("soak")
@@ -28,10 +29,11 @@ class UpgradeAtOnceSoak {
   @Test
   void aNewNodeEndsBesideOldOnesAndAllStartAfterAStop() throws Exception {
     try (Trio trio = new Trio(folder)) {
-      Commands troupe = new Commands(trio);
       Trio.ALL.forEach(node -> trio.startFrom(old, node));
       trio.awaitWhole();
-      troupe.run("kv", "put", "kept", "yes").ok();
+      try (Jedis store = connect(trio)) {
+        store.set("kept", "yes");
+      }
 
       stop(trio, 0);
       trio.startFrom(next, 0);
@@ -46,8 +48,14 @@ class UpgradeAtOnceSoak {
           "the cluster version rises",
           Trio.LIMIT,
           () -> trio.status(0).at("/clusterVersion/waitsFor").isNull());
-      assertThat(troupe.run("kv", "get", "kept").ok().out()).contains("yes");
+      try (Jedis store = connect(trio)) {
+        assertThat(store.get("kept")).isEqualTo("yes");
+      }
     }
+  }
+
+  private static Jedis connect(Trio trio) {
+    return new Jedis("127.0.0.1", trio.redisPort(0), (int) Trio.LIMIT.toMillis());
   }
 
   private static void stop(Trio trio, int node) throws Exception {
