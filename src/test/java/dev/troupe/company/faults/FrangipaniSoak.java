@@ -239,8 +239,8 @@ class FrangipaniSoak {
       assertThat(volume.getPath("/full/file")).hasContent("old");
       check();
       troupe.run("fs", "rm", "/full/ballast").ok();
-      assertThat(troupe.run("fs", "df", "--json").json().path("availableBytes").asLong())
-          .isGreaterThan(bytes.length);
+      // Until the budget's next count, a quarter of the old size is still left to the other systems.
+      Await.eventually("the ballast's room is free", Trio.LIMIT, () -> available() > bytes.length);
       Files.write(large, Arrays.copyOf(bytes, bytes.length / 2)); // still more than was free before
       troupe.run("fs", "put", "-f", large, "/full/file").ok();
       assertThat(Files.mismatch(large, volume.getPath("/full/file"))).isEqualTo(-1);
@@ -277,6 +277,10 @@ class FrangipaniSoak {
           .isLessThan(Duration.ofSeconds(5));
       assertThat(file).hasContent("old");
     }
+  }
+
+  private static long available() throws Exception {
+    return troupe.run("fs", "df", "--json").ok().json().path("availableBytes").asLong();
   }
 
   private static JsonNode petal(int node) {
