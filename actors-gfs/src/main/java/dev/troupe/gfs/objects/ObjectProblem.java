@@ -16,7 +16,9 @@ public enum ObjectProblem {
   CONFLICT,
   METADATA_TOO_LARGE,
   /** The source of a copy, or a part, is not the plain file that it was. */
-  SOURCE_CHANGED;
+  SOURCE_CHANGED,
+  /** Only a master of release 0.5 answers so. */
+  NOT_UPGRADED;
 
   ObjectException because(String text) {
     return new ObjectException(this, text);

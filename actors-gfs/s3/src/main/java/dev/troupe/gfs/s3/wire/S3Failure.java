@@ -72,6 +72,7 @@ public final class S3Failure extends RuntimeException {
       case BAD_KEY, CONFLICT -> S3Error.INVALID_ARGUMENT;
       case METADATA_TOO_LARGE -> S3Error.METADATA_TOO_LARGE;
       case SOURCE_CHANGED -> S3Error.CONFLICT;
+      case NOT_UPGRADED -> S3Error.UNAVAILABLE;
     };
   }
 
