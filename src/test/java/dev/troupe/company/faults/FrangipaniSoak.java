@@ -239,7 +239,8 @@ class FrangipaniSoak {
       assertThat(volume.getPath("/full/file")).hasContent("old");
       check();
       troupe.run("fs", "rm", "/full/ballast").ok();
-      // Until the budget's next count, a quarter of the old size is still left to the other systems.
+      // Until the budget's next count, a quarter of the old size is still left to the other
+      // systems.
       Await.eventually("the ballast's room is free", Trio.LIMIT, () -> available() > bytes.length);
       Files.write(large, Arrays.copyOf(bytes, bytes.length / 2)); // still more than was free before
       troupe.run("fs", "put", "-f", large, "/full/file").ok();
