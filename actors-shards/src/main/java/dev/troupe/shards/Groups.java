@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +34,11 @@ final class Groups {
   private static final Logger LOG = LoggerFactory.getLogger(Groups.class);
 
   final ShardSetup setup;
-  private final Executor starting;
+
+  /** A start writes a file and may wait for an actor, so it must take no thread of the actors. */
+  final Executor starting;
+
+  private final Set<String> queued = ConcurrentHashMap.newKeySet();
   private final Map<String, GroupClient> clients = new ConcurrentSkipListMap<>();
   private final Map<String, RaftNotice.RoleTaken> roles = new ConcurrentHashMap<>();
   private final AtomicReferenceArray<Place> places =
@@ -76,9 +81,17 @@ final class Groups {
             group, ofKeys, ofSessions, founders -> startSoon(Shards.CONTROLLER, founders));
   }
 
+  /** Queues one start, though each entry that the controller replays names the group again. */
   private void startSoon(String group, Map<String, String> founders) {
-    if (!clients.containsKey(group)) {
-      starting.execute(() -> start(group, founders));
+    if (!clients.containsKey(group) && queued.add(group)) {
+      starting.execute(
+          () -> {
+            try {
+              start(group, founders);
+            } finally {
+              queued.remove(group);
+            }
+          });
     }
   }
 

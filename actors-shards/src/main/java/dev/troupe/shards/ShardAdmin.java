@@ -67,7 +67,8 @@ public final class ShardAdmin {
     return groups.client(Shards.CONTROLLER) != null
         ? CompletableFuture.completedFuture(null)
         : ask(Shards.FIRST_GROUP, new Found(voters), Found.class)
-            .thenAccept(first -> groups.start(Shards.CONTROLLER, first.members()));
+            .thenAcceptAsync(
+                first -> groups.start(Shards.CONTROLLER, first.members()), groups.starting);
   }
 
   /** Every node must run a {@link GroupHost} by then. */

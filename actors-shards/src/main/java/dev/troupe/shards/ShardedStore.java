@@ -44,7 +44,7 @@ public final class ShardedStore implements GroupClient {
   private final AtomicInteger plain = new AtomicInteger(1);
 
   private ShardedStore(ActorSystem<?> system, ShardSetup setup) {
-    groups = new Groups(setup, system.executionContext());
+    groups = new Groups(setup, system.dispatchers().lookup(DispatcherSelector.blocking()));
     clientsThread =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("troupe.raft.dispatcher"));
     admin = new ShardAdmin(system, groups);
