@@ -9,6 +9,7 @@ import dev.troupe.cluster.Directory;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.net.Address;
+import dev.troupe.net.Daemons;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ public final class SqlNode {
             SqlHost.create(database, peers, router, random), SqlHost.NAME, Props.empty()));
     Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     blocking.execute(() -> Engine.preload(database.settings.read()));
-    client = new SqlClient(router, blocking, random);
+    client = new SqlClient(router, Daemons.pool("troupe-sql-files", 16), random);
   }
 
   /** Starts them on a member of a cluster, above its part of the volume. */

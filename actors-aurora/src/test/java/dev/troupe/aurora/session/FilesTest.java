@@ -53,6 +53,15 @@ class FilesTest {
     aurora.close();
   }
 
+  /** A slow disk would otherwise hold up the volume's writes, which run on that dispatcher. */
+  @Test
+  void anExportTakesNoThreadOfTheBlockingDispatcher() {
+    List<String> threads = new ArrayList<>();
+    Progress noting = (done, total) -> threads.add(Thread.currentThread().getName());
+    await(client.exportFile(folder.resolve("out.db"), noting));
+    assertThat(threads).containsOnly("troupe-sql-files");
+  }
+
   @ParameterizedTest
   @CsvSource({"512, UTF-8, delete", "4096, UTF-16le, wal", "65536, UTF-8, wal"})
   void anyFileGoesInAndComesOutIntact(int pageSize, String encoding, String journal)

@@ -62,6 +62,7 @@ public final class NodeSystem {
       version = ClusterVersion.get(system);
       RemotingStopLimit.set(system, RemotingStopLimit.LIMIT);
       AuditLog.start(system, settings.name(), settings.data(), auditSettings(config));
+      // A node of 0.5 takes one that has the RaftWatcher, but not yet the users, for an older one.
       var users = ClusterUsers.start(system, new UserPeers(system, settings), settings.data());
       ClusterFormation.start(system, settings);
       var changes = RaftWatcher.start(system, metrics.registry(), InstantSource.system());

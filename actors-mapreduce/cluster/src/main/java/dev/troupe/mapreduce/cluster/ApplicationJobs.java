@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
+import dev.troupe.net.Daemons;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,19 +22,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Submits jobs of the application's own classes, and reads what they have written. */
-record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client)
+record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client, Executor preparing)
     implements JobSubmission.Registry {
+
+  ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client) {
+    this(system, gfs, client, Daemons.pool("troupe-submit", 16));
+  }
 
   CompletionStage<JobStatus> submit(
       Job job, List<String> inputs, String outputFolder, Map<String, String> parameters) {
@@ -71,9 +76,7 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client)
           JobSubmission.Prepared ready = prepare.apply(work.parameters());
           return client.submit(ready.id(), ready.spec());
         };
-    return CompletableFuture.supplyAsync(
-            begin, system.dispatchers().lookup(DispatcherSelector.blocking()))
-        .thenCompose(begun -> begun);
+    return CompletableFuture.supplyAsync(begin, preparing).thenCompose(begun -> begun);
   }
 
   /** The cluster makes the chain anew from its class, so an object's state would be lost. */

@@ -34,7 +34,11 @@ class RecordFilesTest {
   static void start() {
     cluster =
         TroupeCluster.ofVoters(1)
-            .config("troupe.gfs { replication = 1, chunk-size = 1 KiB }")
+            .config(
+                """
+                troupe.gfs { replication = 1, chunk-size = 1 KiB }
+                pekko.actor.default-blocking-io-dispatcher.thread-pool-executor.fixed-pool-size = 4
+                """)
             .with(MapReduceNode::get)
             .start();
     gfs = cluster.on("n1", GfsNode::get).client();
@@ -64,6 +68,21 @@ class RecordFilesTest {
     await(gfs.writeString("/mixed/text", "plain\n"));
     assertThat(run(new Sort(), "/mixed", Map.of("job.reducers", "2", "job.split-bytes", "300")))
         .isEqualTo(Stream.concat(lines.stream(), Stream.of("plain")).toList());
+  }
+
+  /** Each waits for its sample, which Pekko writes to disk on the blocking dispatcher. */
+  @Test
+  void moreSortsBeginAtOnceThanTheBlockingDispatcherHasThreads() {
+    await(gfs.writeString("/letters", "c\na\nb\n"));
+    Map<String, String> sampled = Map.of("job.reducers", "2");
+    var sorts =
+        IntStream.range(0, 8)
+            .mapToObj(i -> jobs.submit(new Sort(), List.of("/letters"), "/sorted" + i, sampled))
+            .toList();
+    for (var begun : sorts) {
+      JobStatus ended = await(jobs.client().whenEnded(await(begun).job()));
+      assertThat(await(jobs.outputLines(ended))).containsExactly("a", "b", "c");
+    }
   }
 
   @Test
