@@ -30,6 +30,7 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
 
@@ -291,15 +292,30 @@ public final class ClusterNode implements Extension {
   }
 
   private void expel(String address) {
-    if (listed.containsValue(address)) {
+    if (listed.containsValue(address) || (keepsVoters && otherMembers().containsKey(address))) {
       Cluster.get(system).manager().tell(new Down(AddressFromURIString.parse(address)));
     }
+  }
+
+  /** The directory lacks the members that only use {@link ClusterRaft}. */
+  private Map<String, Long> otherMembers() {
+    Map<String, Long> others = new TreeMap<>();
+    if (system.classicSystem().settings().HasCluster()) {
+      for (var member : Cluster.get(system).state().getMembers()) {
+        if (!member.status().equals(MemberStatus.down())) {
+          others.put(member.address().toString(), member.uniqueAddress().longUid());
+        }
+      }
+    }
+    others.remove(system.address().toString());
+    return others;
   }
 
   private ClusterNode serveVoters() {
     keepsVoters = true;
     Roster.Role ofVoter = settings.joins() ? Roster.Role.VOTER : Roster.Role.FOUNDER;
     Roster.Role role = settings.isVoter() ? ofVoter : Roster.Role.FOLLOWER;
+    version.watchMembers(this::otherMembers);
     followVersion(() -> Roster.of(name(), role, groups.voters(), groups.voters()));
     atStop(groups.serve(holders));
     ReplicatedGroup.whenStarted(system, this::keepOnVoters);

@@ -73,6 +73,7 @@ public final class ClusterVersion implements Extension {
   private final CompletableFuture<Void> fenced = new CompletableFuture<>();
   private volatile Optional<Supplier<Roster>> host = Optional.empty();
   private volatile Consumer<String> expel = node -> {};
+  private volatile Supplier<Map<String, Long>> members = Map::of;
   private volatile Standing standing;
   private volatile List<String> obstacles = List.of();
   private volatile Optional<String> ended = Optional.empty();
@@ -89,6 +90,9 @@ public final class ClusterVersion implements Extension {
       return;
     }
     standing = file.read(offered);
+    if (offered < standing.floor()) {
+      LOG.warn("{} comes too late: this node cannot go back to {}", HOLD, name(offered));
+    }
     if (standing.floor() == PROGRAM) {
       fenced.complete(null);
     }
@@ -182,6 +186,20 @@ public final class ClusterVersion implements Extension {
     this.host = Optional.of(roster);
     this.expel = expel;
     onRoster();
+  }
+
+  /**
+   * Lets a voter wait for each of these that may run an older program, though no roster names it.
+   *
+   * @param others the other members of Pekko's cluster: the ids of their ActorSystems, by address
+   */
+  @InternalApi
+  public void watchMembers(Supplier<Map<String, Long>> others) {
+    members = others;
+  }
+
+  Map<String, Long> members() {
+    return members.get();
   }
 
   private void onRoster() {

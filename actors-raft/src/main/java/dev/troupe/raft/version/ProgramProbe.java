@@ -22,8 +22,10 @@ record ProgramProbe(
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
   enum Program {
-    /** It is silent, or has not started Troupe yet. */
+    /** It is silent. */
     UNKNOWN,
+    /** It has not started Troupe, and may never. */
+    NONE,
     WITH_VERSION,
     OLDER,
     TOO_OLD
@@ -42,8 +44,7 @@ record ProgramProbe(
             raft ->
                 (raft ? completedFuture(true) : has(node, "cluster-directory"))
                     .thenCompose(
-                        troupe ->
-                            troupe ? ofTroupe(node, raft) : completedFuture(Program.UNKNOWN)));
+                        troupe -> troupe ? ofTroupe(node, raft) : completedFuture(Program.NONE)));
   }
 
   private CompletionStage<Program> ofTroupe(String node, boolean raft) {

@@ -16,8 +16,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * Asks the other nodes how they stand, and tells them of this one. It sends nothing once all are
- * known to have this program's version.
+ * Asks the other nodes how they stand, and tells them of this one. Once all are known to have this
+ * program's version, it only watches the members that run no Troupe.
  */
 final class VersionExchange extends AbstractBehavior<Object> {
   /** Under which the nodes find each other's, below {@code /system}. */
@@ -39,6 +39,11 @@ final class VersionExchange extends AbstractBehavior<Object> {
   private final Map<String, Program> older = new HashMap<>();
   private final Set<String> probing = new HashSet<>();
   private final Set<String> silent = new HashSet<>();
+
+  /** The members that have shown to run no Troupe, or this one without a hold. */
+  private final Map<String, Program> cleared = new HashMap<>();
+
+  private Map<String, Long> members = Map.of();
   private Roster roster = Roster.NONE;
   private Standing told;
 
@@ -68,22 +73,43 @@ final class VersionExchange extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> onLook(Look look) {
-    roster = version.roster();
+    Roster named = version.roster();
+    boolean follows = named.role() == Roster.Role.FOLLOWER;
+    boolean hasChanged = watch(follows ? Map.of() : version.members());
+    roster = withMembers(named);
     Set<String> nodes = roster.all().keySet();
     heard.keySet().retainAll(nodes);
     older.keySet().retainAll(nodes);
     silent.retainAll(nodes);
     decide();
-    boolean follows = roster.role() == Roster.Role.FOLLOWER;
     if (told.version() < PROGRAM) {
       Set<String> voters = roster.voters().keySet();
       (follows && !silent.containsAll(voters) ? voters : nodes).forEach(this::probe);
     } else if (!follows) {
       roster.awaited().keySet().stream()
-          .filter(node -> look == Look.AT_ALL || !hasRisen(heard.get(node)))
+          .filter(node -> look == Look.AT_ALL || hasChanged || !hasRisen(heard.get(node)))
           .forEach(this::probe);
     }
     return this;
+  }
+
+  /** Returns whether the members have changed. One without Troupe may start it at any time. */
+  private boolean watch(Map<String, Long> now) {
+    boolean hasChanged = !now.equals(members);
+    members = now;
+    cleared.keySet().removeIf(any -> hasChanged);
+    members.keySet().stream().filter(it -> cleared.get(it) == Program.NONE).forEach(this::probe);
+    return hasChanged;
+  }
+
+  /** A member that no roster names goes by its address. */
+  private Roster withMembers(Roster named) {
+    Map<String, String> awaited = new HashMap<>(named.awaited());
+    Map<String, String> names = named.all();
+    members.keySet().stream()
+        .filter(node -> !cleared.containsKey(node))
+        .forEach(node -> awaited.put(node, names.getOrDefault(node, node)));
+    return new Roster(named.role(), named.voters(), awaited);
   }
 
   private static boolean hasRisen(Standing other) {
@@ -99,7 +125,13 @@ final class VersionExchange extends AbstractBehavior<Object> {
   private Behavior<Object> onProbed(Probed probed) {
     String node = probed.node();
     probing.remove(node);
-    if (probed.program() == Program.UNKNOWN) {
+    if (probed.program() == Program.NONE) {
+      cleared.put(node, Program.NONE);
+    } else {
+      cleared.remove(node);
+    }
+    boolean isSilent = probed.program() == Program.UNKNOWN || probed.program() == Program.NONE;
+    if (isSilent) {
       silent.add(node);
     } else {
       silent.remove(node);
@@ -111,7 +143,7 @@ final class VersionExchange extends AbstractBehavior<Object> {
     }
     heard.remove(node);
     String name = roster.all().get(node);
-    if (probed.program() != Program.UNKNOWN && name != null) {
+    if (!isSilent && name != null) {
       older.put(node, probed.program());
       if (told.floor() == PROGRAM) {
         version.refuse(name, node, before == null);
@@ -128,6 +160,9 @@ final class VersionExchange extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> onReport(VersionReport report) {
+    if (members.containsKey(report.from()) && report.standing().offered() >= PROGRAM) {
+      cleared.put(report.from(), Program.WITH_VERSION);
+    }
     if (roster.all().containsKey(report.from())) {
       heard.put(report.from(), report.standing());
       older.remove(report.from());

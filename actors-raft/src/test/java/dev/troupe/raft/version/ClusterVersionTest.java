@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -83,6 +84,32 @@ class ClusterVersionTest {
 
     stop(again);
     assertThat(ClusterVersion.get(start("n1", "")).current()).isEqualTo(6);
+  }
+
+  @Test
+  void aVoterWaitsForTheMembersThatAreOlderOrHoldButForNoOthers() {
+    ActorSystem<?> older = start("older", "", "raft-heartbeats", "shared-raft-beat");
+    ActorSystem<?> held = start("held", "troupe.hold-cluster-version = on");
+    ActorSystem<?> upgraded = start("upgraded", "");
+    List.of(held, upgraded).forEach(ClusterVersion::get);
+    Map<String, Long> members = new ConcurrentHashMap<>();
+    List.of(older, held, upgraded, start("plain", ""))
+        .forEach(member -> members.put(member.address().toString(), 1L));
+    ActorSystem<?> before = start("voter", "");
+    TroupeJournal.get(before); // an old folder, so that the voter founds no new cluster
+    stop(before);
+    ClusterVersion version = ClusterVersion.get(start("voter", ""));
+    version.watchMembers(() -> Map.copyOf(members));
+    version.include(() -> new Roster(Role.VOTER, Map.of(), Map.of()));
+
+    Await.asserted(
+        Await.LIMIT,
+        () ->
+            assertThat(version.whyBehind().orElseThrow().split(", ", -1))
+                .containsExactlyInAnyOrder(
+                    older.address() + " runs an older Troupe", held.address() + " holds it"));
+    List.of(older, held).forEach(gone -> members.remove(gone.address().toString()));
+    Await.until(() -> version.current() == 6);
   }
 
   @Test
