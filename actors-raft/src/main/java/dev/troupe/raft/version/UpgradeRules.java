@@ -48,6 +48,18 @@ final class UpgradeRules {
           : known;
     }
 
+    /**
+     * A voter that has lost its disk may know only voters that are gone, too. It then follows the
+     * nodes that know the version, and decides nothing before it knows the real voters.
+     */
+    View ofEmptyFolder() {
+      Map<String, String> knowing = roster.all();
+      knowing.keySet().removeIf(node -> !heard.containsKey(node) || heard.get(node).fresh());
+      return ofVoters().isEmpty() && older.isEmpty() && !knowing.isEmpty()
+          ? new View(new Roster(roster.role(), knowing, roster.awaited()), heard, older, false)
+          : this;
+    }
+
     /** A voter that is not awaited counts too, while it is seen to run. */
     Stream<String> counted() {
       return roster.all().keySet().stream()
@@ -72,7 +84,8 @@ final class UpgradeRules {
   private UpgradeRules() {}
 
   /** The floor and the version must be on disk before anybody is told of them. */
-  static Standing next(Standing own, View view) {
+  static Standing next(Standing own, View seen) {
+    View view = own.fresh() ? seen.ofEmptyFolder() : seen;
     boolean fresh =
         own.fresh() && view.older().isEmpty() && view.ofVoters().stream().allMatch(Standing::fresh);
     if (fresh && isFounding(view)) {

@@ -62,6 +62,16 @@ class UpgradeRulesTest {
   }
 
   @Test
+  void aVoterWithAnEmptyFolderWhoseVotersAreGoneFollowsButDecidesNothing() {
+    assertThat(UpgradeRules.next(FRESH, view(Role.FOUNDER, Map.of("w1", RISEN))))
+        .isEqualTo(new Standing(6, 5, 6, 6, false));
+    Roster ofFile = new Roster(Role.FOUNDER, nodes("n2", "n3"), nodes("w1"));
+    Standing ready = new Standing(6, 6, 5, 5, false);
+    assertThat(UpgradeRules.next(FRESH, new View(ofFile, Map.of("w1", ready), Set.of(), true)))
+        .isEqualTo(UPGRADED);
+  }
+
+  @Test
   void onlyAVotersWordIsTaken() {
     assertThat(UpgradeRules.next(UPGRADED, view(Role.VOTER, Map.of("w1", RISEN))).floor())
         .isEqualTo(5);
