@@ -71,6 +71,9 @@ final class StoreWorld extends World {
     }
   }
 
+  /** The members that can leave a node, by node and group. */
+  final Map<String, Map<String, MovableMember>> movables = new TreeMap<>();
+
   /** Groups whose messages are all lost. */
   final Set<String> down = new HashSet<>();
 
@@ -123,6 +126,7 @@ final class StoreWorld extends World {
     Map<String, Map<String, String>> known =
         remembered.computeIfAbsent(name, any -> new TreeMap<>(Map.of(Shards.FIRST_GROUP, NODES)));
     Map<String, MovableMember> movable = new TreeMap<>();
+    movables.put(name, movable);
     ShardSetup.Members members =
         (group, founders, machine) -> {
           known.put(group, founders);

@@ -38,6 +38,18 @@ class SpreadStoreTest extends SpreadScene {
   }
 
   @Test
+  void oldNewsOfARemovalErasesNoMemberThoughItHearsNoLeader() {
+    spreadAndGrow();
+    List.of("w2", "w3").forEach(node -> sim.node(node).crash());
+    pass(2_000);
+    var member = world.movables.get("w1").get("kv2");
+    member.erase(1, 0);
+    pass(1_000);
+    assertThat(member.hasErased()).isFalse();
+    assertThat(world.isEmpty("w1")).isFalse();
+  }
+
+  @Test
   @Tag("slow")
   void theGroupsOfAnOlderStoreLeaveTheVoters() {
     pass(2_000);
