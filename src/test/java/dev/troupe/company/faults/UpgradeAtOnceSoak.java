@@ -28,7 +28,7 @@ class UpgradeAtOnceSoak {
 
   @Test
   void aNewNodeEndsBesideOldOnesAndAllStartAfterAStop() throws Exception {
-    try (Trio trio = new Trio(folder)) {
+    try (Trio trio = new Trio(folder).withAllSystems()) { // 0.1 knows no roles
       Trio.ALL.forEach(node -> trio.startFrom(old, node));
       trio.awaitWhole();
       try (Jedis store = connect(trio)) {
