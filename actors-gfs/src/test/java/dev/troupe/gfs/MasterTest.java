@@ -108,6 +108,20 @@ class MasterTest {
   }
 
   @Test
+  void aPublishedFileGetsNoLeaseForItsChunkOrAFurtherOne() {
+    try (MasterWorld world = new MasterWorld(5, 3)) {
+      long file = world.draft().fileId();
+      world.lease(file, 0, 0);
+      world.publish(file, "/a", 5);
+      for (int chunk : List.of(0, 1)) {
+        assertThat(world.ask(id -> new AskLease(client(), id, file, chunk, 0)))
+            .isInstanceOfSatisfying(
+                Refused.class, refused -> assertThat(refused.text()).contains("never changed"));
+      }
+    }
+  }
+
+  @Test
   void whoWaitsForAChunkBehindTheEndOfAPublishedFileHearsSo() {
     try (MasterWorld world = new MasterWorld(5, 3)) {
       long log = world.records("/log").fileId();
