@@ -55,9 +55,23 @@ final class Invitations {
 
   private boolean isElsewhere(Beacon beacon, Sight sight) {
     boolean apart = Collections.disjoint(beacon.cluster(), sight.cluster());
+    if (sight.cluster().contains(beacon.from())) {
+      return keepsOut(beacon, sight)
+          && lasting.holds("keeps out " + beacon.from(), Formation.APART);
+    }
     return beacon.isInCluster()
-        && !sight.cluster().contains(beacon.from())
         && lasting.holds("elsewhere " + beacon.from(), apart ? Formation.SETTLING : GOSSIP);
+  }
+
+  /**
+   * Whether a member has never heard of this node, because the one that let it in has died first.
+   * The two then ignore each other's gossip, and this node's view can admit nobody, not even
+   * itself.
+   */
+  private static boolean keepsOut(Beacon beacon, Sight sight) {
+    return sight.members().get(sight.self()).stage() == Stage.WAITS
+        && beacon.isInCluster()
+        && !beacon.cluster().contains(sight.self());
   }
 
   private boolean isAwaited(Incarnation node, Sight sight) {
@@ -71,8 +85,11 @@ final class Invitations {
     return !isBack(node, sight) && !lasting.holds("awaited " + node, isNeeded ? GIVE_UP : RETURN);
   }
 
+  /** The invited ActorSystem itself may be a member that keeps this node out. */
   private static boolean isBack(Incarnation node, Sight sight) {
+    boolean waits = sight.isInCluster() && sight.members().get(sight.self()).stage() == Stage.WAITS;
     return sight.members().entrySet().stream()
+        .filter(member -> !(waits && member.getKey().equals(node)))
         .anyMatch(
             member ->
                 member.getKey().address().equals(node.address())
