@@ -345,6 +345,19 @@ class SecondNightTest {
     assertThat(rows(table)).containsExactly("{'zip':'7','n':2.5,'note':'x'}");
   }
 
+  @Test
+  void aRefreshTakesADecimalWithMoreDigitsBeforeItsPoint() {
+    load(csv("id,total;1,1.5"), "output.type.total=decimal(9,2)");
+    String wider = table + "-wider";
+    Map<String, String> typed =
+        Map.of("output.kind", "parquet", "output.type.total", "decimal(9,1)");
+    run(new Convert(), csv("id,total;2,12345678.5"), wider, typed);
+
+    assertThat(changes(load(wider, ALL)))
+        .containsExactly("the column total was decimal(9,2), and is decimal(9,1)");
+    assertThat(rows(table)).containsExactly("{'id':2,'total':12345678.5}");
+  }
+
   record Order(long id, int count, String day) {}
 
   @Test
