@@ -14,6 +14,8 @@ import dev.troupe.app.backup.LiveCluster;
 import dev.troupe.app.backup.Report;
 import dev.troupe.app.backup.Selection;
 import dev.troupe.app.kv.StoreClient;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.client.DataPortAccess;
 import dev.troupe.app.ops.client.LastBackup;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.app.zookeeper.cli.ZkCommand;
@@ -30,7 +32,7 @@ import java.util.function.BiFunction;
 record FolderBackups(BackupCommands.Base command, Screen screen) {
 
   void save(Optional<Integer> keep, boolean force) throws IOException {
-    LiveCluster cluster = LiveCluster.ask(command.options.localCluster());
+    LiveCluster cluster = liveCluster(chosen().isEmpty());
     try (BackupFolder folder = BackupFolder.toWrite(command.file, clients())) {
       Printer printer =
           new Printer(
@@ -65,11 +67,21 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
         restore.into(
             restore.isOfStoreAlone() && command.options.isRemote()
                 ? LiveCluster.ofRemoteStore()
-                : LiveCluster.ask(command.options.localCluster()),
+                : liveCluster(chosen().isEmpty() && !restore.isOfStoreAlone()),
             resume,
             vouched);
       }
     }
+  }
+
+  /** Refuses an ordinary user once and before any work, and not once for each service. */
+  private LiveCluster liveCluster(boolean allServices) {
+    KnownCluster known = command.options.localCluster();
+    LiveCluster cluster = LiveCluster.ask(known);
+    if (allServices) {
+      DataPortAccess.requireAdministrator(known);
+    }
+    return cluster;
   }
 
   private String restored(Service service) {

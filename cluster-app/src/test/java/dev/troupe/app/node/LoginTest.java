@@ -221,6 +221,15 @@ class LoginTest {
   }
 
   @Test
+  void aBackupOrRestoreOfAllIsRefusedOnceAndBeforeAnyWork() {
+    as("admin", 0, "backup --only users @users");
+    for (String line : List.of("backup --all @nightly", "restore @users")) {
+      assertThat(as("ann", 1, line)).hasLineCount(1).contains("a login is not enough");
+    }
+    assertThat(top.resolve("nightly")).doesNotExist();
+  }
+
+  @Test
   void aLoginFollowsTheVotersAndAWrongOneIsNotKept() throws IOException {
     String text = Files.readString(top.resolve("bob.login"));
     Path wrong = Files.writeString(top.resolve("wrong.login"), text.replace("\"bob:", "\"bob:0"));
