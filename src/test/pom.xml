@@ -131,6 +131,10 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <redirectTestOutputToFile>false</redirectTestOutputToFile>
+              <!-- A soak's failure may not come again, so it leaves the nodes' data and logs. -->
+              <systemPropertyVariables>
+                <junit.jupiter.tempdir.cleanup.mode.default>on_success</junit.jupiter.tempdir.cleanup.mode.default>
+              </systemPropertyVariables>
               <includes>
                 <include>**/*Soak.java</include>
                 <include>**/*Test.java</include>

@@ -44,6 +44,8 @@ class CutOffMinuteTest {
   @ValueSource(booleans = {false, true})
   void aLeaderCutOffForAMinuteServesAgain(boolean lanes) throws Exception {
     try (Trio trio = new Trio(folder).withLanes(lanes).linked().startAll()) {
+      // Raft is whole before Pekko's cluster is, and a node may restart to join the one that forms.
+      Await.eventually("one cluster of three", Trio.LIMIT, () -> nobodyIsLost(trio));
       int cut = trio.awaitLeader();
       int other = (cut + 1) % Trio.NODES;
       List<Long> pids = Trio.ALL.stream().map(i -> trio.process(i).pid()).toList();
