@@ -170,7 +170,7 @@ class AuroraSoak {
   private void start(String settings, String... more) throws IOException {
     Path data = Files.createDirectory(folder.resolve("data"));
     Files.writeString(data.resolve("troupe.conf"), "troupe.node.roles = [store, gfs]\n" + settings);
-    cluster = new TestCluster(data, 3);
+    cluster = new TestCluster(data, 3, 1);
     List<String> options = new ArrayList<>(List.of("--with", "aurora"));
     options.addAll(List.of(more));
     cluster.up(options.toArray(String[]::new)).expect(0);

@@ -73,7 +73,7 @@ class CraqSoak {
     Files.writeString(
         data.resolve("troupe.conf"),
         "troupe.node.roles = [store, gfs]\ntroupe.craq.call-timeout = 60s");
-    cluster = new TestCluster(data, 3);
+    cluster = new TestCluster(data, 3, 1);
   }
 
   @AfterEach
