@@ -48,11 +48,6 @@ jobs:
             25
             17
           cache: maven
-      - uses: actions/setup-go@v5
-        if: matrix.part == 'trial-vm'
-        with:
-          go-version: '1.26'
-          cache: false
       - uses: mamba-org/setup-micromamba@v2
         if: startsWith(matrix.part, 'trial-')
         with:
