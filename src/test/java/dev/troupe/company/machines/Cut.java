@@ -1,6 +1,7 @@
 package dev.troupe.company.machines;
 
 import dev.troupe.company.machines.Switch.Way;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,6 +37,14 @@ enum Cut {
   /** How many of a hundred packets are dropped. */
   int percent() {
     return percent;
+  }
+
+  /**
+   * How long one connection may still stall while heartbeats pass on another: until the next probe,
+   * and then for the pause of Pekko's death watch. A whole cut ends both connections.
+   */
+  Duration stall() {
+    return percent < 100 ? Duration.ofSeconds(2 + 10) : Duration.ZERO;
   }
 
   /** The ways on which they are, if it is about this machine. */

@@ -51,7 +51,7 @@ final class Stage {
     long act() throws Exception;
   }
 
-  private void play(String what, boolean cut, Deed deed) throws Exception {
+  private void play(String what, Optional<Cut> cut, Deed deed) throws Exception {
     load.measure();
     long start = deed.act();
     Recovery recovery = Recovery.await(members, start);
@@ -64,7 +64,7 @@ final class Stage {
   /** Starts all machines as members. */
   void open() throws Exception {
     configure(all);
-    play("all are started", false, () -> start(all));
+    play("all are started", Optional.empty(), () -> start(all));
   }
 
   /** Starts all but one, and adds that one as the manual says. */
@@ -72,11 +72,11 @@ final class Stage {
     Machine added = all.get(MACHINES - 1);
     List<Machine> first = all.subList(0, MACHINES - 1);
     configure(first);
-    play("three are started", false, () -> start(first));
+    play("three are started", Optional.empty(), () -> start(first));
     added.configure(all, "joins = on");
     play(
         "the fourth is added",
-        false,
+        Optional.empty(),
         () -> {
           long start = start(List.of(added));
           String address = added.address() + ":" + Machine.CLUSTER_PORT;
@@ -119,7 +119,7 @@ final class Stage {
             .orElseThrow(() -> new IllegalStateException("nobody leads"));
     play(
         "%s, %d s".formatted(cut, seconds),
-        true,
+        Optional.of(cut),
         () -> {
           if (cut.isOfOne()) {
             load.leaveOut(it);
@@ -142,7 +142,7 @@ final class Stage {
     for (Machine machine : List.copyOf(members)) {
       play(
           machine + " is restarted",
-          false,
+          Optional.empty(),
           () -> {
             load.leaveOut(machine);
             machine.stop();
@@ -157,7 +157,7 @@ final class Stage {
     Collections.reverse(order);
     play(
         "all are stopped, and started as " + order,
-        false,
+        Optional.empty(),
         () -> {
           for (Machine machine : members) {
             machine.stop();
@@ -171,7 +171,7 @@ final class Stage {
     Machine first = members.get(0);
     play(
         first + " is removed for good",
-        false,
+        Optional.empty(),
         () -> {
           load.end(first);
           long start = System.nanoTime();

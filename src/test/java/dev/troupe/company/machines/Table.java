@@ -3,6 +3,7 @@ package dev.troupe.company.machines;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** One row for each thing that was done to the machines, and what did not go as promised. */
 final class Table {
@@ -27,9 +28,15 @@ final class Table {
   /**
    * Prints a row.
    *
-   * @param cut whether it is one for which a time is promised
+   * @param cut after which a time is promised; empty for other deeds
    */
-  void row(String what, boolean cut, long stop, Recovery recovery, long writes, List<String> lost) {
+  void row(
+      String what,
+      Optional<Cut> cut,
+      long stop,
+      Recovery recovery,
+      long writes,
+      List<String> lost) {
     out.printf(
         FORMAT,
         what,
@@ -43,7 +50,8 @@ final class Table {
     if (!lost.isEmpty()) {
       broken(what, "lost " + lost.subList(0, Math.min(5, lost.size())));
     }
-    if (recovery.inStep() < 0 || cut && recovery.inStep() > promisedMillis) {
+    long limit = cut.map(it -> promisedMillis + it.stall().toMillis()).orElse(Long.MAX_VALUE);
+    if (recovery.inStep() < 0 || recovery.inStep() > limit) {
       broken(what, "in step only after " + seconds(recovery.inStep()) + " s");
     }
     if (recovery.oneCluster() < 0) {

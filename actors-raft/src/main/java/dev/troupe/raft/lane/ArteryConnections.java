@@ -33,6 +33,9 @@ final class ArteryConnections implements RemotingWatch.Connections {
   /** What is sent to this actor of Pekko's stands behind no other message. */
   private static final String ANSWERS = "/system/remote-watcher";
 
+  /** Every system has this guardian, and Artery gives it no priority. */
+  private static final String ANSWERS_IN_TURN = "/system";
+
   private final ActorRefResolver resolver;
   private final ArteryTcpTransport transport;
   private final Function<Address, Reachability> detector;
@@ -95,7 +98,16 @@ final class ArteryConnections implements RemotingWatch.Connections {
 
   @Override
   public void ask(Address peer, ActorRef<Object> replyTo) {
-    Adapter.toClassic(resolver.resolveActorRef(peer + ANSWERS))
+    identify(peer, ANSWERS, replyTo);
+  }
+
+  @Override
+  public void askBehindMessages(Address peer, ActorRef<Object> replyTo) {
+    identify(peer, ANSWERS_IN_TURN, replyTo);
+  }
+
+  private void identify(Address peer, String path, ActorRef<Object> replyTo) {
+    Adapter.toClassic(resolver.resolveActorRef(peer + path))
         .tell(new Identify(peer), Adapter.toClassic(replyTo));
   }
 

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The connections are the application's too. So they end only if Pekko Cluster finds the peer
  * unreachable, and it answers no probe either. A peer that the cluster does not monitor gets the
- * pause that Pekko's remote death watch accepts.
+ * pause that Pekko's remote death watch accepts, and so does one that was unreachable just now.
  */
 public final class RemotingWatch implements Extension {
 
@@ -48,6 +48,9 @@ public final class RemotingWatch implements Extension {
   private static final String NAME = "raft-remoting-watch";
   private static final String PAUSE =
       "pekko.remote.watch-failure-detector.acceptable-heartbeat-pause";
+
+  /** The longest that TCP waits before it repeats a packet: Linux's {@code TCP_RTO_MAX}. */
+  private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(2);
 
   private final Address self;
   private final Optional<ActorRef<Object>> watcher;
@@ -108,6 +111,9 @@ public final class RemotingWatch implements Extension {
     /** Asks whether it is there; it answers with its address as {@link ActorIdentity}. */
     void ask(Address peer, ActorRef<Object> replyTo);
 
+    /** Asks on the connection of ordinary messages, and so behind those that wait there. */
+    void askBehindMessages(Address peer, ActorRef<Object> replyTo);
+
     /** Ends all connections to a node; the next message opens new ones. */
     void end(Address peer);
   }
@@ -125,12 +131,15 @@ public final class RemotingWatch implements Extension {
     private final Map<String, Set<Address>> groups = new HashMap<>();
     private final Map<Address, Silence> peers = new HashMap<>();
     private final long pauseTicks;
+    private final long backoffTicks;
 
-    private Watcher(ActorContext<Object> context, Connections connections, long pauseTicks) {
+    private Watcher(
+        ActorContext<Object> context, Connections connections, Duration interval, Duration pause) {
       super(context);
       context.setLoggerName(RemotingWatch.class);
       this.connections = connections;
-      this.pauseTicks = pauseTicks;
+      this.pauseTicks = pause.dividedBy(interval);
+      this.backoffTicks = LONGEST_BACKOFF.dividedBy(interval);
     }
 
     static Behavior<Object> create(Connections connections, Duration interval, Duration pause) {
@@ -139,7 +148,7 @@ public final class RemotingWatch implements Extension {
               Behaviors.withTimers(
                   timers -> {
                     timers.startTimerWithFixedDelay(Tick.INSTANCE, interval);
-                    return new Watcher(context, connections, pause.dividedBy(interval));
+                    return new Watcher(context, connections, interval, pause);
                   }));
     }
 
@@ -156,7 +165,7 @@ public final class RemotingWatch implements Extension {
       groups.put(message.group(), message.peers());
       Set<Address> all = groups.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
       peers.keySet().retainAll(all);
-      all.forEach(peer -> peers.putIfAbsent(peer, new Silence(pauseTicks)));
+      all.forEach(peer -> peers.putIfAbsent(peer, new Silence(pauseTicks, backoffTicks)));
       return this;
     }
 
@@ -180,7 +189,9 @@ public final class RemotingWatch implements Extension {
         connections.end(peer);
         silence.reconnected();
       }
-      if (silence.shouldProbe()) {
+      if (silence.shouldProbe() && silence.probesMessages()) {
+        connections.askBehindMessages(peer, getContext().getSelf());
+      } else if (silence.shouldProbe()) {
         connections.ask(peer, getContext().getSelf());
       }
     }

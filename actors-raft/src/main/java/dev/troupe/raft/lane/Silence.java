@@ -15,7 +15,8 @@ final class Silence {
    */
   private static final int SELDOM = 128;
 
-  private final long unmonitoredLimit;
+  private final long pause;
+  private final long longestBackoff;
   private boolean hasAnswered;
 
   /** Since the first unanswered probe; negative while the next probe is not due. */
@@ -24,8 +25,16 @@ final class Silence {
   private long reconnectAt = DEAD_AFTER;
   private Reachability verdict = Reachability.UNMONITORED;
 
-  Silence(long unmonitoredLimit) {
-    this.unmonitoredLimit = unmonitoredLimit;
+  /** How long TCP may still wait with what it lost while the peer was unreachable. */
+  private long backoffLeft;
+
+  /** For how long a probe that {@link #probesMessages} has been unanswered. */
+  private long stalled;
+
+  /** Both in ticks: the silence that Pekko's death watch accepts, and TCP's longest wait. */
+  Silence(long pause, long longestBackoff) {
+    this.pause = pause;
+    this.longestBackoff = longestBackoff;
   }
 
   void answered() {
@@ -33,11 +42,22 @@ final class Silence {
     // Pekko's own heartbeats cover a reachable peer, and its verdict takes longer than this pause.
     ticks = verdict == Reachability.REACHABLE ? -DEAD_AFTER : -PROBE_EVERY;
     reconnectAt = DEAD_AFTER;
+    stalled = 0;
   }
 
   void tick(Reachability now) {
     ticks++;
     verdict = now;
+    backoffLeft = now == Reachability.UNREACHABLE ? longestBackoff : Math.max(0, backoffLeft - 1);
+    stalled = probesMessages() && ticks > 0 ? stalled + 1 : 0;
+  }
+
+  /**
+   * Heartbeats have a connection of their own. After packets were lost it may work again, while
+   * that of the messages still waits.
+   */
+  boolean probesMessages() {
+    return verdict == Reachability.REACHABLE && backoffLeft > 0;
   }
 
   boolean shouldProbe() {
@@ -51,17 +71,17 @@ final class Silence {
    */
   boolean shouldReconnect() {
     return hasAnswered
-        && ticks >= reconnectAt
         && switch (verdict) {
-          case REACHABLE -> false;
-          case UNREACHABLE -> true;
-          case UNMONITORED -> ticks >= unmonitoredLimit;
+          case REACHABLE -> stalled >= Math.max(pause, DEAD_AFTER);
+          case UNREACHABLE -> ticks >= reconnectAt;
+          case UNMONITORED -> ticks >= Math.max(pause, reconnectAt);
         };
   }
 
   /** Each new connection is given twice as long: on a busy machine it takes its time. */
   void reconnected() {
     reconnectAt = 2 * ticks;
+    stalled = 0;
   }
 
   boolean wasReconnected() {

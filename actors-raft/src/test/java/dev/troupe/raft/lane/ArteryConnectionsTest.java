@@ -7,6 +7,7 @@ import dev.troupe.testing.Await;
 import dev.troupe.testkit.real.RealCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -49,6 +50,15 @@ class ArteryConnectionsTest {
       there.end(peer);
       cluster.heal();
       ended.expectMessage(LIMIT, "during-cut");
+
+      TestProbe<Object> answers = TestProbe.create(system);
+      Await.asserted(
+          LIMIT,
+          () -> {
+            there.askBehindMessages(peer, answers.ref());
+            assertThat(answers.expectMessageClass(ActorIdentity.class).correlationId())
+                .isEqualTo(peer);
+          });
 
       for (int round = 0; round < Integer.getInteger("rounds", 5); round++) {
         watchMissingActor(system, peer, "round-" + round, ended);

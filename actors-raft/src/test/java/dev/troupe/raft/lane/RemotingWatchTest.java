@@ -39,6 +39,11 @@ class RemotingWatchTest {
     }
 
     @Override
+    public void askBehindMessages(Address peer, ActorRef<Object> replyTo) {
+      calls.add("ask behind " + peer.port().get());
+    }
+
+    @Override
     public void end(Address peer) {
       calls.add("end " + peer.port().get());
     }
@@ -132,6 +137,48 @@ class RemotingWatchTest {
     assertThat(watcher.getAllLogEntries())
         .singleElement()
         .matches(entry -> entry.message().endsWith(PEER + ": Pekko Cluster finds it unreachable"));
+  }
+
+  private void unreachableAndBack() {
+    watch(PEER);
+    answer();
+    turns(1);
+    connections.verdict = Reachability.REACHABLE;
+    turns(1);
+    answer();
+  }
+
+  @Test
+  void messagesThatStallAfterAnOutageGetNewConnectionsThoughHeartbeatsPass() {
+    unreachableAndBack();
+    turns(8 + 39);
+    assertThat(connections.calls).containsOnly("ask behind 7");
+    turns(1);
+    assertThat(connections.calls).containsExactly("end 7", "ask behind 7");
+    turns(39);
+    assertThat(connections.calls).as("the new ones get as long").containsOnly("ask behind 7");
+  }
+
+  @Test
+  void messagesThatPassSlowlyAfterAnOutageKeepTheirConnections() {
+    unreachableAndBack();
+    for (int late = 0; late < 3; late++) {
+      turns(8 + 30);
+      assertThat(connections.calls).containsOnly("ask behind 7");
+      answer();
+    }
+    turns(1000);
+    assertThat(connections.calls).as("two minutes after it").containsOnly("ask 7");
+  }
+
+  @Test
+  void theSilenceOfAnOutageDoesNotCountAsAStall() {
+    watch(PEER);
+    answer();
+    turns(100);
+    connections.verdict = Reachability.REACHABLE;
+    turns(39);
+    assertThat(connections.calls).containsOnly("ask behind 7");
   }
 
   @Test
